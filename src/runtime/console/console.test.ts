@@ -1,7 +1,7 @@
 import { Terminal } from "@xterm/headless";
 import { expect, test } from "vitest";
 import type { SessionFrame, Session } from "../protocol/session.ts";
-import { createConsole } from "./console.ts";
+import { type Console, createConsole } from "./console.ts";
 
 /** A session that says what it was asked, and answers when told to. */
 function fakeSession(): {
@@ -52,11 +52,11 @@ async function screenOf(terminal: Terminal): Promise<string> {
   return rows.join("\n").trimEnd();
 }
 
-function start(): ReturnType<typeof fakeSession> & { readonly terminal: Terminal } {
+function start(): ReturnType<typeof fakeSession> & { readonly terminal: Terminal; readonly offer: Console["offer"] } {
   const terminal = new Terminal({ cols: 40, rows: 10, allowProposedApi: true });
   const fake = fakeSession();
-  createConsole(terminal, { session: fake.session });
-  return { ...fake, terminal };
+  const { offer } = createConsole(terminal, { session: fake.session });
+  return { ...fake, terminal, offer };
 }
 
 test("a line is handed over, its output follows, the prompt comes back", async () => {
@@ -213,4 +213,54 @@ test("a command with full-width punctuation gets a hint, and runs as it was type
   terminal.input("ls ｜ wc\r");
   expect(lines).toEqual(["ls ｜ wc"]);
   expect((await screenOf(terminal)).replaceAll(/\s/g, "")).toContain("character(｜).Ifyoumeant|,typethatinstead.");
+});
+
+test.each([
+  ["Enter runs it", "etcdctl member list", [""], "etcdctl member list"],
+  ["a pasted command replaces it", "etcdctl member list", ["ssh a ls"], "ssh a ls"],
+  ["a typed command replaces it", "etcdctl member list", ["l", "s"], "ls"],
+  ["an option continues it", "etcdctl member list", [" ", "-w", " table"], "etcdctl member list -w table"],
+  ["a value completes it", "ssh a ip route add ", ["default via b"], "ssh a ip route add default via b"],
+  ["a pasted command replaces an incomplete one", "ssh a ip route add ", ["ssh b ls"], "ssh b ls"],
+  ["a command completes one that runs it", "kubectl exec a -- ", ["curl b"], "kubectl exec a -- curl b"],
+  ["an edited one stays", "kubectl get pods", ["\x7f", "s"], "kubectl get pods"],
+])("an offer waits at the prompt, and %s", (_, offered, inputs, entered) => {
+  const { terminal, offer, lines } = start();
+  offer(offered);
+  for (const input of [...inputs, "\r"]) terminal.input(input);
+  expect(lines).toEqual([entered]);
+});
+
+test("several pasted lines replace an offer that was made while a command ran", () => {
+  const { terminal, offer, lines, expected, finish } = start();
+  terminal.input("sleep 1\r");
+  offer("ssh a ip route add ");
+  terminal.input("ls\rpwd\r");
+  expect(expected()).toEqual(["ls", "pwd"]);
+  finish("");
+  expect(lines).toEqual(["sleep 1", "ls"]);
+});
+
+test.each([
+  ["a", "ssh a ls"],
+  ["\x7f", "ssh  ls"],
+  ["\x05/", "ssh NODE ls/"],
+  ["kubectl get pods", "kubectl get pods"],
+])("an offer's placeholder is highlighted until %j is typed", async (input, line) => {
+  const { terminal, offer } = start();
+  const highlighted = (): string =>
+    Array.from({ length: terminal.cols }, (_, x) => terminal.buffer.active.getLine(0)?.getCell(x))
+      .map((cell) => (cell?.isInverse() ? cell.getChars() : ""))
+      .join("");
+  offer("ssh NODE ls", { start: 4, end: 8 });
+  expect([await screenOf(terminal), highlighted()]).toEqual(["$ ssh NODE ls", "NODE"]);
+  terminal.input(input);
+  expect([await screenOf(terminal), highlighted()]).toEqual([`$ ${line}`, ""]);
+});
+
+test("the output of a wrapped line begins below it, wherever the cursor was", async () => {
+  const { terminal, finish } = start();
+  terminal.input(`${"x".repeat(50)}\x01\r`);
+  finish("out\n");
+  expect(await screenOf(terminal)).toBe(`$ ${"x".repeat(38)}\n${"x".repeat(12)}\nout\n$`);
 });

@@ -3,19 +3,22 @@ import type { SessionFrame, Session } from "../protocol/session.ts";
 import { CLEAR_SCREEN, drawLine, eraseLine, type DisplayedLine } from "./draw.ts";
 import { foldLine } from "./fold.ts";
 import { findTableRows, splitWideTables } from "./split-tables.ts";
-import { emptyLine, insert, keysOf, type Line, type LineEvent, applyInput } from "./line-editor.ts";
+import { emptyLine, insert, keysOf, type Line, type LineEvent, applyInput, applyKey } from "./line-editor.ts";
+import { offerKey, type Span } from "./offer.ts";
 import { PASTE_MAX } from "./paste-limit.ts";
 
 const PROMPT = "$ ";
 const CONTINUATION_PROMPT = "> ";
 
 /** Ctrl-E and Ctrl-U. */
-export const CLEAR_LINE = "\x05\x15";
+const CLEAR_LINE = "\x05\x15";
 
 /** Connects a terminal to a session: shows the prompt, edits the line, and submits one command at a time. */
 export interface Console {
   /** Types a line and enters it, as the learner could. */
   readonly type: (line: string) => void;
+  /** Leaves a line at the prompt as an offer, in which typing replaces the `selected` part. */
+  readonly offer: (line: string, selected?: Span) => void;
   /** Presses keys, such as those that were typed before the terminal had loaded. */
   readonly press: (keys: string) => void;
   readonly close: () => void;
@@ -139,6 +142,7 @@ export function createConsole(screen: Screen, options: ConsoleOptions): Console 
   else draw(state);
   return {
     type: (line) => press(`${CLEAR_LINE}${line}\r`),
+    offer: (line, selected) => press(CLEAR_LINE + line + offerKey(line, selected)),
     press,
     close: () => {
       for (const stop of disposers) stop();
@@ -233,7 +237,8 @@ function isBusy({ session, sent }: ConsoleState): boolean {
 }
 
 function draw(state: ConsoleState): void {
-  const next: DisplayedLine = { prompt: promptOf(state), text: state.line.text, cursor: state.line.cursor };
+  const { text, cursor, selected } = state.line;
+  const next: DisplayedLine = { prompt: promptOf(state), text, cursor, selected };
   state.screen.write(drawLine(state.shown, next, state.screen.cols));
   state.shown = next;
 }
@@ -251,12 +256,14 @@ function promptOf(state: ConsoleState): string {
 /** Handles keys one at a time, so that a pasted line is drawn before it runs, and later lines wait for it. */
 function handleKeys(state: ConsoleState, data: string): void {
   const keys = keysOf(data);
-  for (const [index, key] of keys.entries()) {
+  for (const index of keys.keys()) {
     if (isBusy(state) || state.isCompleting) {
       handleKeysWhileBusy(state, keys.slice(index).join(""));
       return;
     }
-    const edited = applyInput(state.line, key);
+    const edited = applyKey(state.line, keys, index);
+    // What an event prints belongs below the whole line, also if that has wrapped.
+    state.line = { ...state.line, cursor: state.line.text.length, selected: undefined };
     if (edited.events.length > 0) draw(state);
     state.line = edited.line;
     for (const event of edited.events) handleLineEvent(state, event);

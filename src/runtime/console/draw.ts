@@ -1,10 +1,12 @@
 import { displayWidth } from "@workbook/engine";
+import type { Span } from "./offer.ts";
 
 /** The input line as it appears on the screen. */
 export interface DisplayedLine {
   readonly prompt: string;
   readonly text: string;
   readonly cursor: number;
+  readonly selected?: Span | undefined;
 }
 
 export const CLEAR_SCREEN = "\x1b[2J\x1b[3J\x1b[H";
@@ -21,11 +23,16 @@ export function drawLine(shown: DisplayedLine | null, next: DisplayedLine, colum
   const cursor = cursorCells(next, columns);
   const rowsUp = shown === null ? 0 : Math.floor(cursorCells(shown, columns) / columns);
   const rowOf = (cells: number): number => Math.floor(cells / columns);
-  const text = next.text.replaceAll("\n", "\r\n");
+  const text = withSelection(next).replaceAll("\n", "\r\n");
   // A terminal defers wrapping until the next character. A space forces the wrap, so that rows can be counted.
   const wrap = totalCells > 0 && totalCells % columns === 0 ? " \r" : "";
   const back = rowOf(totalCells) - rowOf(cursor);
   return `${cursorUp(rowsUp)}\r\x1b[J${next.prompt}${text}${wrap}${cursorUp(back)}\r${cursorRight(cursor % columns)}`;
+}
+
+function withSelection({ text, selected }: DisplayedLine): string {
+  const { start = 0, end = 0 } = selected ?? {};
+  return start === end ? text : `${text.slice(0, start)}\x1b[7m${text.slice(start, end)}\x1b[27m${text.slice(end)}`;
 }
 
 /** One more character at the end needs no redraw, so that a screen reader hears it once. */
@@ -33,6 +40,7 @@ function isAppended(shown: DisplayedLine, next: DisplayedLine, columns: number):
   const cells = cursorCells(next, columns);
   return (
     shown.prompt === next.prompt &&
+    [shown, next].every((line) => withSelection(line) === line.text) &&
     shown.cursor === shown.text.length &&
     next.cursor === next.text.length &&
     next.text.length > shown.text.length &&

@@ -1,3 +1,5 @@
+import { replacesOffer, selectionOf, type Span } from "./offer.ts";
+
 /**
  * The state of a line editor with bash's key bindings. Editing is pure, and the caller acts on the resulting events.
  */
@@ -12,6 +14,8 @@ export interface Line {
   readonly search: Search | null;
   /** What Ctrl-W, Ctrl-U and Ctrl-K took away last, for Ctrl-Y. */
   readonly killed: string;
+  /** Set while the line is an untouched offer: the part that typing replaces, which ends at the cursor. */
+  readonly selected?: Span | undefined;
 }
 
 interface Search {
@@ -43,13 +47,31 @@ export function emptyLine(history: readonly string[] = []): Line {
 export function applyInput(line: Line, data: string): LineEdit {
   let next = line;
   const events: LineEvent[] = [];
-  for (const key of keysOf(data)) {
-    const edited = next.search === null ? press(next, key) : pressInSearch(next, key);
+  const keys = keysOf(data);
+  for (const index of keys.keys()) {
+    const edited = applyKey(next, keys, index);
     next = edited.line;
     events.push(...edited.events);
   }
   return { line: next, events };
 }
+
+/** Presses one of the keys that arrived together. Those after it tell whether it begins a pasted command. */
+export function applyKey(line: Line, keys: readonly string[], index: number): LineEdit {
+  const key = keys[index] ?? "";
+  const offered = selectionOf(key);
+  if (offered !== undefined) return withoutEvents({ ...line, cursor: offered.end, selected: offered });
+  const { selected } = line;
+  if (selected === undefined) return line.search === null ? press(line, key) : pressInSearch(line, key);
+  const touched = { ...line, selected: undefined };
+  const { start, end } = selected;
+  if (isPrintable(key) && replacesOffer(line.text.slice(0, start), keys.slice(index).join("")))
+    return press(cut(touched, 0, line.text.length), key);
+  if (start < end && DELETE_KEYS.includes(key)) return withoutEvents(cut(touched, start, end));
+  return press(isPrintable(key) || key === "\t" ? cut(touched, start, end) : touched, key);
+}
+
+const DELETE_KEYS = ["\x7f", "\b", "\x1b[3~"];
 
 /** Puts text in at the cursor, as a completion does. */
 export function insert(line: Line, text: string): Line {

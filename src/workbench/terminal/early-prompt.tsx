@@ -7,6 +7,7 @@ import {
   useRef,
   useState,
 } from "react";
+import { offerKey, replacesOffer } from "../../runtime/console/offer.ts";
 import { PASTE_MAX } from "../../runtime/console/paste-limit.ts";
 import { labText } from "../../text/lab.ts";
 import { isComposing } from "../../ui/input-method.ts";
@@ -30,7 +31,18 @@ export function takeEarlyKeys(id: string): EarlyInput {
   queues.delete(id);
   const field = document.querySelector<HTMLTextAreaElement>(`[data-prompt="${id}"]`);
   const behindCaret = Array.from(field?.value.slice(field.selectionEnd) ?? "");
-  return { keys: keys + "\x1b[D".repeat(behindCaret.length), hasFocus: document.activeElement === field };
+  const offer = field !== null && hasOffer(field) && keys === field.value ? offerKey(keys) : "";
+  return { keys: keys + offer + "\x1b[D".repeat(behindCaret.length), hasFocus: document.activeElement === field };
+}
+
+/** Whether the field still has the command that it began with, and the caret is after it. */
+function hasOffer({ value, dataset, selectionStart }: HTMLTextAreaElement): boolean {
+  return value !== "" && value === dataset["offer"] && selectionStart === value.length;
+}
+
+/** Selects the offer if the text that is about to be inserted replaces it. */
+function makeRoom(area: HTMLTextAreaElement, input: string): void {
+  if (hasOffer(area) && replacesOffer(area.value, input)) area.select();
 }
 
 interface Props {
@@ -74,8 +86,9 @@ export function EarlyPrompt({ id, takesFocus = false, suggests = true, firstLine
     if (key === "Enter" || (key === "Tab" && !shiftKey && currentTarget.value !== "")) event.preventDefault();
     if (key === "Enter") add(currentTarget, "\n");
   };
-  const paste = (event: ClipboardEvent): void => {
-    if (event.clipboardData.getData("text/plain").length <= PASTE_MAX) return;
+  const paste = (event: ClipboardEvent<HTMLTextAreaElement>): void => {
+    const text = event.clipboardData.getData("text/plain");
+    if (text.length <= PASTE_MAX) return makeRoom(event.currentTarget, text);
     event.preventDefault();
     setRefused(true);
   };
@@ -92,12 +105,14 @@ export function EarlyPrompt({ id, takesFocus = false, suggests = true, firstLine
           rows={1}
           wrap="off"
           data-prompt={id}
+          data-offer={firstLine}
           aria-label={labText.command()}
           placeholder={lines.length > 0 || !suggests ? labText.starting() : labText.typeHere()}
           autoCapitalize="off"
           autoComplete="off"
           autoCorrect="off"
           spellCheck={false}
+          onBeforeInput={({ currentTarget, data }) => makeRoom(currentTarget, data)}
           onInput={({ currentTarget }) => add(currentTarget)}
           onPaste={paste}
           onKeyDown={press}

@@ -1,6 +1,6 @@
 import { type ComponentProps, type ReactNode, useRef } from "react";
 import { takeEarlyKeys } from "./early-prompt.tsx";
-import { CLEAR_LINE, type Console } from "../../runtime/console/console.ts";
+import type { Console } from "../../runtime/console/console.ts";
 import { Terminal } from "./terminal.tsx";
 
 interface Options extends Omit<ComponentProps<typeof Terminal>, "onReady"> {
@@ -10,14 +10,12 @@ interface Options extends Omit<ComponentProps<typeof Terminal>, "onReady"> {
   readonly resetCount: number;
 }
 
-type Typist = (line: string) => void;
-
 /** The terminal, a way to enter a line in it, and a way to leave one at its prompt. */
 export function useTerminal({
   id,
   resetCount,
   ...props
-}: Options): readonly [terminal: ReactNode, type: Typist, offer: Typist] {
+}: Options): readonly [terminal: ReactNode, type: Console["type"], offer: Console["offer"]] {
   const terminal = useRef<{ readonly console: Console; readonly focus: () => void }>(undefined);
   const attach = (console: Console, focus: () => void): void => {
     terminal.current = { console, focus };
@@ -25,8 +23,8 @@ export function useTerminal({
     console.press(early.keys);
     if (early.hasFocus) focus();
   };
-  const offer = (line: string): void => {
-    terminal.current?.console.press(CLEAR_LINE + line);
+  const offer: Console["offer"] = (line, selected) => {
+    terminal.current?.console.offer(line, selected);
     terminal.current?.focus();
   };
   return [

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import type { Console } from "../../../runtime/console/console.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import type { OpenLab } from "../../../ui/use-open-lab.ts";
@@ -31,7 +32,7 @@ interface ScreenParts {
   /** Enters a line in the terminal. */
   readonly type: (line: string) => void;
   /** Puts a line at the terminal's prompt without running it. */
-  readonly offer: (line: string) => void;
+  readonly offer: Console["offer"];
   /** How often the lab has been started over. */
   readonly resetCount: number;
   readonly startOver: () => void;
