@@ -117,7 +117,7 @@ export { interruptCommands, runFor, runToEnd } from "./scenario/runner.ts";
 export type { DataStep, Step } from "./scenario/step.ts";
 
 // What drawings need: their options, and the checks that they repeat.
-export type { Level } from "./model/level.ts";
+export { exampleOf, type Level } from "./model/level.ts";
 export type { LabPicture, PictureFact } from "./model/lab-picture.ts";
 export type { PicturePlace } from "./format/pictures/facts.ts";
 export type { AppOptions, PartOptions, TrafficOptions } from "./format/pictures/paths/app.ts";

@@ -13,7 +13,7 @@ export interface Level {
   /** The id of the chapter's heading that explains it, or `PAGE#ANCHOR` for one of another chapter. */
   readonly section?: string;
   readonly begin?: Beginning;
-  /** A few lines of code below the task, which show the field or the command that is new. */
+  /** A few lines of code below the task, which show the field or the command that is new. See `exampleOf`. */
   readonly example?: string;
   /** What the picture of commands draws, which is by default the learner's cluster. That of files draws a test run. */
   readonly draws?: "run" | "cluster";
@@ -59,4 +59,17 @@ export interface LevelWords {
   readonly cue?: string;
   /** By control, its name for a screen reader. */
   readonly controls?: Readonly<Record<string, string>>;
+  /** By name, the comments in the example. They are kept with the other texts, so that they are translated. */
+  readonly comments?: Readonly<Record<string, string>>;
+}
+
+const COMMENT = /# <<([\w-]+)>>/g;
+
+/** The level's example, in which each `# <<name>>` has become the comment of that name. */
+export function exampleOf(level: Level | undefined, words: LevelWords | undefined): string | undefined {
+  return level?.example?.replace(COMMENT, (_, name: string) => `# ${words?.comments?.[name] ?? name}`);
+}
+
+export function commentNamesIn({ example = "" }: Level): readonly string[] {
+  return Array.from(example.matchAll(COMMENT), ([, name = ""]) => name);
 }

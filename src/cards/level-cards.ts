@@ -1,12 +1,12 @@
-import { isRetired, type Lab, type Level, type Words } from "@workbook/labs";
+import { exampleOf, isRetired, type Lab, type Level, type Words } from "@workbook/labs";
 import type { BenchCard } from "../runtime/protocol/card.ts";
 
-export function levelCardOf({ level }: Lab, others: readonly Lab[], words: Words): Pick<BenchCard, "level"> {
+export function levelCardOf({ id, level }: Lab, others: readonly Lab[], words: Words): Pick<BenchCard, "level"> {
   if (level === undefined) return {};
   const members = others.filter((other) => other.level?.series === level.series);
-  const retired = members.map(({ id }) => id).filter(isRetired);
+  const retired = members.map((member) => member.id).filter(isRetired);
   const levels = members
-    .filter(({ id }) => !isRetired(id))
+    .filter((member) => !isRetired(member.id))
     .toSorted((one, other) => (one.level?.number ?? 0) - (other.level?.number ?? 0))
     .map((other) => ({
       id: other.id,
@@ -14,7 +14,8 @@ export function levelCardOf({ level }: Lab, others: readonly Lab[], words: Words
       title: words.labs[other.id]?.title ?? other.id,
       isFinale: other.level?.finale === true,
     }));
-  return { level: { ...level, levels, ...(retired.length > 0 && { retired }) } };
+  const example = exampleOf(level, words.labs[id]?.level);
+  return { level: { ...level, ...(example && { example }), levels, ...(retired.length > 0 && { retired }) } };
 }
 
 /** Where the book explains a level, as `PAGE#ANCHOR`. */

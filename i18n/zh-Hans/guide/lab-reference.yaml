@@ -144,8 +144,8 @@ replies:
 
     在本书的实验中，给一个错误[用例](#cases)标上 `move: half-repair`，再给另一个标上 `move: harmful`。
 levels:
-  source: wg6h8u
-  linted: 6urjkd
+  source: q5gvnj
+  linted: 6xvyfj
   text: |-
     ## 关卡
 
@@ -153,7 +153,7 @@ levels:
 
     `begin` 标出学员从哪里入手。其中的 `prompt` 可以单独使用，也可以与 `field` 或 `line` 同用。字段都针对第一个可编辑文件。终端只会列出 `clicks` 中不含 `<<name>>` 的命令，所以其他命令要写进 `example`。在最后一关中，如果 `example` 的段落数等于步骤数，每个步骤只显示自己的那一段。
 
-    在最后一关之前，`example` 中每个没有缩进的行连同其下级内容都是一个按钮，点击即可插入到提示符处或文件中。在以命令作答的关卡中，终端占据较大的空间，除非该关卡有 `clicks` 而没有 `begin.prompt`。
+    `example` 中每个没有缩进的行连同其下级内容都是一个按钮，点击即可插入到提示符处或文件中；在文件中，它会填入第一个带缩进的空行。注释如果需要翻译，就写成 `# <<name>>`，再把文字放到 `text/en.yaml` 的 `level.comments` 下。在以命令作答的关卡中，终端占据较大的空间，除非该关卡有 `clicks` 而没有 `begin.prompt`。
 
     在 `text/en.yaml` 中，过关时会显示 `level.learned` 和 `simplified` 的第一条。标题是 `learned` 开头加粗的术语，例如 `**Quorum.** …`，没有的话就用 `terms` 的第一项。检查项的标题会显示为目标。终端也会显示任务和提示，所以拖动和点击只能写在 `level.cue` 中。
 

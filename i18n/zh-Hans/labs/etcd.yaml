@@ -5,6 +5,10 @@ crash-the-leader/task:
     # 试着弄丢一次写入
 
     `etcd-1` 已停止，它的 Raft 日志缺少最后一次写入。**让它在追上日志之前参加领导者选举**。然后**读取 `teapots`**：这次写入丢了吗？
+crash-the-leader/level.comments.leader:
+  source: yq8x4w
+  linted: 895jb2
+  text: 找出领导者。etcd-1 的地址以 .201 结尾
 crash-the-leader/level.cue:
   source: 2rsjvi
   linted: klxupn
@@ -1583,6 +1587,10 @@ restore-the-state/task:
     # 救回数据全丢的集群
 
     `control-plane` 换过磁盘后，kubectl 一直报错。访问 `10.96.0.80`，**测试 `shop` 是否还有响应**。然后**从快照恢复集群状态**。
+restore-the-state/level.comments.node:
+  source: boe4ku
+  linted: ym4h2e
+  text: NODE 是 control-plane 或 worker-1
 restore-the-state/level.cue:
   source: gobjil
   linted: e7gfqw
@@ -1882,6 +1890,10 @@ sell-it-twice/task:
     # 让茶壶超卖
 
     Ann 和 Bob 都先读取 `teapots`，再减一写回。**安排两人的读写顺序，让一次更新丢失**。
+sell-it-twice/level.comments.callers:
+  source: 2jc8mk
+  linted: 3whzf5
+  text: Ann 访问 etcd-1，Bob 访问 etcd-2
 sell-it-twice/level.cue:
   source: gi0ze6
   linted: 8ei0wt
@@ -2794,6 +2806,10 @@ three-sites/task:
     # 靠缩容扛住站点故障
 
     站点 `east` 有 `etcd-1` 到 `etcd-3`，`west` 和 `north` 各有一个成员。**移除成员，直到任一站点故障都不影响写入**。然后**给 east 断电**，并**把 `teapots` 设为 4**。
+three-sites/level.comments.power:
+  source: oo9767
+  linted: v19hwm
+  text: 给一个成员断电，再恢复供电
 three-sites/level.cue:
   source: ku6jqn
   linted: 9846ha
@@ -3328,6 +3344,10 @@ two-sales/task:
     # 拦住过时的写入
 
     Ann 读到的 `teapots` 修订号是 19，Bob 读到的是 17。写入要带上这个修订号，就像 Kubernetes 的 `resourceVersion`。**让 etcd 拒绝一次修订号过时的写入**。然后**让两个客户端各减一**。
+two-sales/level.comments.callers:
+  source: 2jc8mk
+  linted: 3whzf5
+  text: Ann 访问 etcd-1，Bob 访问 etcd-2
 two-sales/level.cue:
   source: nesyz0
   linted: thgi85

@@ -1595,6 +1595,10 @@ one-public-address/task:
     # 对外营业
 
     集群外的访客打不开这两个网站。**用云上唯一的地址 `203.0.113.10` 暴露 `gifts`，用每个节点的 30080 端口暴露 `cafe`**。
+one-public-address/level.comments.types:
+  source: jdkdqb
+  linted: qzbleu
+  text: ClusterIP、NodePort 或 LoadBalancer
 one-public-address/level.learned:
   source: yjzzmk
   linted: sq7vh9
@@ -2620,6 +2624,10 @@ slow-pod/task:
     # 给慢 Pod 减负
 
     有个 Pod 变慢了，明天可能又换成另一个。**修改 nginx 的算法**，让每个 Pod 的工作量都不超过 9 秒。
+slow-pod/level.comments.algorithm:
+  source: 40cxh3
+  linted: 4m9ilc
+  text: nginx 的算法之一
 slow-pod/level.learned:
   source: e65xgo
   linted: 3w8oso

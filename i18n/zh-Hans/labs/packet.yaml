@@ -224,6 +224,11 @@ by-name/task:
     # 按域名调用
 
     Service `stock` 迁到了命名空间 `warehouse`，`shop` 再向 CoreDNS 查这个域名就查不到了。**换一个只需查询一次 DNS 的域名来调用它**。
+by-name/level.comments.absolute:
+  source: gnsrld
+  linted: r1mkgp
+  exempt: true
+  text: 绝对域名以点结尾，如 example.com.
 by-name/level.cue:
   source: degmme
   linted: ehk7fi
@@ -916,6 +921,10 @@ way-out/task:
     # 离开集群
 
     `shop` 访问不到互联网上的服务器 `payments`。**对离开集群的流量做地址伪装，但 Pod 之间的流量除外**，Pod 网段是 `10.244.0.0/16`。
+way-out/level.comments.order:
+  source: vba8fx
+  linted: kh0r7j
+  text: 以第一条匹配的规则为准。-A 加在末尾，-I 插在开头。
 way-out/level.cue:
   source: npyszc
   linted: eny3xy

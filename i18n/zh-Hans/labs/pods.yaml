@@ -1958,6 +1958,22 @@ steal-the-address/task:
     # 让 Pod 丢掉 IP 地址
 
     重启容器后，`bakery-0` 的 IP 地址不变。**找出持有其网络命名空间的进程，然后在不删除 Pod 的前提下让地址改变**。
+steal-the-address/level.comments.namespaces:
+  source: u5aj5e
+  linted: 5lbts4
+  text: 命名空间
+steal-the-address/level.comments.containers:
+  source: 6qzcra
+  linted: 3l07z4
+  text: 然后：stop ID
+steal-the-address/level.comments.pods:
+  source: wfbkpz
+  linted: kvj8pu
+  text: 然后：stopp ID
+steal-the-address/level.comments.stopp:
+  source: htk8kd
+  linted: 0b4y8r
+  text: stopp 是“stop Pod”的缩写
 steal-the-address/level.cue:
   source: g5oa9r
   linted: ncdrdk

@@ -5,6 +5,10 @@ black-friday/task:
     # 扛过黑色星期五
 
     两个副本启动要 12 秒，之后将依次遇到报错、数据库故障、流量高峰（响应需 2.5 秒）和卡死。**编写探针**，保证请求不失败，并且只重启卡死的容器。
+black-friday/level.comments.defaults:
+  source: qh0p24
+  linted: 6sr05a
+  text: 每种探针的默认值都是这些。
 black-friday/level.learned:
   source: o3os4v
   linted: 851zqt

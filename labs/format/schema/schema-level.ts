@@ -45,4 +45,5 @@ export const levelWords: Schema = mapping("The texts of a level.", ["learned"], 
   learned: text("What the win has shown, in one sentence."),
   cue: text("How to make the move in the page, such as what to drag. The terminal does not show it."),
   controls: byName("By control.", text("Its name for a screen reader.")),
+  comments: byName("By name.", text("What follows the # where the example has # <<name>>.")),
 });

@@ -1,5 +1,5 @@
 // The mistakes in a lab's `level` that its schema cannot express.
-import type { Beginning, LevelClick, LevelWords } from "../../model/level.ts";
+import { type Beginning, commentNamesIn, type LevelClick, type LevelWords } from "../../model/level.ts";
 import type { LabSpec } from "../../model/spec.ts";
 import { isComparisonList } from "../../scenario/comparisons.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
@@ -34,13 +34,22 @@ export function validateLevel(spec: LabSpec): readonly LabFieldError[] {
 export function validateLevelText({ level }: LabSpec, words: LevelWords | undefined): readonly LabFieldError[] {
   if (level === undefined) return errorIf(words !== undefined, ["level"], labFormatText.needsLevel());
   if (words === undefined) return [{ path: [], message: labFormatText.required({ field: "level.learned" }) }];
-  const controls = Object.keys(level.controls ?? {});
-  const labelled = Object.keys(words.controls ?? {});
   return [
-    ...labelled.flatMap((id) => requireOneOf(["level", "controls", id], id, controls)),
-    ...controls.flatMap((id) =>
-      errorIf(!labelled.includes(id), ["level", "controls"], labFormatText.needsEntry({ id })),
-    ),
+    ...validateEntries("controls", Object.keys(level.controls ?? {}), words),
+    ...validateEntries("comments", commentNamesIn(level), words),
+  ];
+}
+
+/** The texts need an entry for each of these ids, and no other. */
+function validateEntries(
+  field: "controls" | "comments",
+  ids: readonly string[],
+  words: LevelWords,
+): readonly LabFieldError[] {
+  const entries = Object.keys(words[field] ?? {});
+  return [
+    ...entries.flatMap((id) => requireOneOf(["level", field, id], id, ids)),
+    ...ids.flatMap((id) => errorIf(!entries.includes(id), ["level", field], labFormatText.needsEntry({ id }))),
   ];
 }
 

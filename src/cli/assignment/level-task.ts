@@ -1,5 +1,5 @@
 // What a level's picture and controls offer in the page, as paragraphs of Markdown.
-import type { Lab } from "@workbook/labs";
+import { exampleOf, type Lab } from "@workbook/labs";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { assignmentText, joinList } from "../text.ts";
 import { levelCommands } from "./level-commands.ts";
@@ -22,7 +22,7 @@ export function describeLevel(lab: Lab): readonly string[] {
 /** The level's example, and the commands that its clicks type. */
 export function describeMoves(lab: Lab): readonly string[] {
   const { lines, names } = levelCommands(lab);
-  const example = lab.level?.example;
+  const example = exampleOf(lab.level, allWords(lab.id).labs[lab.id]?.level);
   return [
     ...(example === undefined ? [] : [assignmentText.levelExample(), ["```", example.trimEnd(), "```"].join("\n")]),
     ...(lines.length === 0

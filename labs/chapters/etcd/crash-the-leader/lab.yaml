@@ -8,7 +8,7 @@ level:
   section: how-members-agree-raft
   draws: cluster
   example: |-
-    # Find the leader. The address of etcd-1 ends in .201
+    # <<leader>>
     etcdctl endpoint status -w table
     etcdctl get KEY
   clicks:

@@ -9,7 +9,7 @@ level:
   section: snapshot-and-restore
   begin: { prompt: kubectl get pods }
   example: |-
-    # NODE is control-plane or worker-1
+    # <<node>>
     ssh NODE curl -I ADDRESS
     ssh NODE etcdutl snapshot restore FILE --data-dir DIRECTORY
 cluster:

@@ -8,7 +8,7 @@ level:
   number: 4
   section: lost-updates
   example: |-
-    # Ann calls etcd-1, and Bob calls etcd-2
+    # <<callers>>
     etcdctl --endpoints=MEMBER:2379 get KEY
     etcdctl --endpoints=MEMBER:2379 put KEY VALUE
   clicks:

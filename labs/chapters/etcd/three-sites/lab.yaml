@@ -10,7 +10,7 @@ level:
   begin: { prompt: etcdctl member list }
   example: |-
     etcdctl member remove ID
-    # Cut a member's power, and restore it
+    # <<power>>
     ssh MEMBER systemctl kill -s KILL etcd
     ssh MEMBER systemctl start etcd
   clicks:

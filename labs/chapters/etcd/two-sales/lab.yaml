@@ -8,7 +8,7 @@ level:
   number: 5
   section: concurrent-writes-and-resourceversion
   example: |-
-    # Ann calls etcd-1, and Bob calls etcd-2
+    # <<callers>>
     sh put-if.sh MEMBER REVISION VALUE
     etcdctl get KEY --endpoints=MEMBER:2379 -w fields
   clicks:

@@ -8,7 +8,7 @@ level:
   section: from-outside
   begin: { field: spec.type }
   example: |-
-    # ClusterIP, NodePort or LoadBalancer
+    # <<types>>
     type: TYPE
     ports: [{ port: N, nodePort: N }]
 cluster:

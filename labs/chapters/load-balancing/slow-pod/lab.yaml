@@ -8,7 +8,7 @@ level:
   number: 5
   section: least-connections
   begin: { line: 3 }
-  example: "ip_hash; # one of nginx's algorithms"
+  example: "ip_hash; # <<algorithm>>"
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster

@@ -7,7 +7,7 @@ level:
   begin: { prompt: kubectl exec shop -- cat /etc/resolv.conf }
   example: |-
     kubectl exec shop -- curl -sS NAME
-    # An absolute name ends with a dot: example.com.
+    # <<absolute>>
 cluster:
   nodes:
     # The taint keeps the add-ons on the other node.

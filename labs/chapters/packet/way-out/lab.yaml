@@ -10,7 +10,7 @@ level:
     ssh NODE iptables -t nat -A CHAIN -s CIDR -j TARGET
     ssh NODE iptables -t nat -I CHAIN -d CIDR -j TARGET
     # TARGET = MASQUERADE | RETURN
-    # The first match decides. -A appends, -I prepends.
+    # <<order>>
 cluster:
   nodes:
     - { name: worker-1, images: all }

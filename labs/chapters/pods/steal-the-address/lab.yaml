@@ -9,10 +9,10 @@ level:
   section: the-sandbox-holds-the-pod-together
   begin: { prompt: kubectl exec bakery-0 -c shop -- kill 1 }
   example: |-
-    ssh NODE lsns         # namespaces
-    ssh NODE crictl ps    # then: stop ID
-    ssh NODE crictl pods  # then: stopp ID
-    # stopp is short for "stop Pod"
+    ssh NODE lsns         # <<namespaces>>
+    ssh NODE crictl ps    # <<containers>>
+    ssh NODE crictl pods  # <<pods>>
+    # <<stopp>>
   draws: run
 cluster: { nodes: [{ name: worker-1, images: all }] }
 setUp:

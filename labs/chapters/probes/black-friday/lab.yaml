@@ -11,7 +11,7 @@ level:
   replaces: probes/worst-day
   begin: { line: 17 }
   example: |
-    # Each kind of probe has these defaults.
+    # <<defaults>>
     readinessProbe:
       httpGet: { path: /PATH, port: 8080 }
       periodSeconds: 10

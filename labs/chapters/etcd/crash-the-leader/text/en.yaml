@@ -1,4 +1,6 @@
 level:
+  comments:
+    leader: Find the leader. The address of etcd-1 ends in .201
   cue: Click a member to stop or start it.
   learned: "**Raft.** Members refuse to elect a candidate whose log is behind theirs. The new leader replicates its log, so confirmed writes survive. But what does a member answer when it is cut off?"
 terms:

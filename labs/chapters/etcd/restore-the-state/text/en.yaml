@@ -1,4 +1,6 @@
 level:
+  comments:
+    node: NODE is control-plane or worker-1
   cue: Press Enter to see the error.
   learned: "**Snapshot.** etcd holds all cluster state. Running Pods outlast its outage, and a restore returns every object to the snapshot's moment. But why would one stopped member block every write?"
 terms:

@@ -1,4 +1,6 @@
 level:
+  comments:
+    callers: Ann calls etcd-1, and Bob calls etcd-2
   cue: Click Read. Then click Write, and type the new value.
   learned: "**Lost update.** If two clients read a value and both write it back changed, etcd confirms both writes, and the second erases the first. Could etcd tell that the second was stale?"
 terms:

@@ -1,4 +1,6 @@
 level:
+  comments:
+    power: Cut a member's power, and restore it
   cue: Press Enter to list the members. A site's switch cuts its power.
   learned: "**Three sites.** No site may hold half of the members. Shrinking has a price: three tolerate only one failure, so five are best placed 2 + 2 + 1. What if no member's data survives?"
 terms:

@@ -1,4 +1,6 @@
 level:
+  comments:
+    callers: Ann calls etcd-1, and Bob calls etcd-2
   cue: Click Write, and type that client's revision and the new value.
   learned: "**Optimistic concurrency.** A write with a stale `resourceVersion` gets 409 Conflict, so the client reads again and retries. But what if one power cut takes three of five members?"
 terms:

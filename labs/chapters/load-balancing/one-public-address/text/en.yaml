@@ -1,4 +1,6 @@
 level:
+  comments:
+    types: ClusterIP, NodePort or LoadBalancer
   learned: "**NodePort and LoadBalancer.** NodePort opens a port on every node, and LoadBalancer adds an external load balancer in front. At layer 4, sites cannot share an address and port. Can they at layer 7?"
 terms:
   - { term: NodePort, chinese: 节点端口 }

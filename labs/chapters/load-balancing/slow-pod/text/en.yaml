@@ -1,4 +1,6 @@
 level:
+  comments:
+    algorithm: one of nginx's algorithms
   learned: "**Least connections.** The proxy picks the backend with the fewest requests in progress, so a slow Pod gets fewer. How do visitors from outside get in?"
 terms:
   - { term: least connections, chinese: 最少连接 }

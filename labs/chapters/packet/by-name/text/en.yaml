@@ -1,4 +1,6 @@
 level:
+  comments:
+    absolute: "An absolute name ends with a dot: example.com."
   cue: Press Enter to see how the Pod completes a name.
   learned: "**Search list.** A Pod first tries each suffix on a name with fewer than `ndots` dots. A final dot after `SERVICE.NAMESPACE.svc.cluster.local` skips that. The shop finds its stock again, but why does every payment time out?"
 terms:

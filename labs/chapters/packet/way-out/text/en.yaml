@@ -1,4 +1,6 @@
 level:
+  comments:
+    order: The first match decides. -A appends, -I prepends.
   cue: Press Enter to call payments, and to capture what leaves worker-1.
   learned: "**SNAT.** The node masquerades packets that leave the cluster: it becomes their source, and conntrack restores the replies. Pod-to-Pod traffic is exempt, and keeps its source. The shop can take payments now, but why is every visitor refused?"
 terms:

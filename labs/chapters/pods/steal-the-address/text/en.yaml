@@ -1,4 +1,9 @@
 level:
+  comments:
+    namespaces: namespaces
+    containers: "then: stop ID"
+    pods: "then: stopp ID"
+    stopp: stopp is short for "stop Pod"
   cue: Press Enter to restart shop.
   learned: "**Pause container.** It holds the Pod sandbox, whose namespaces the containers join, so the IP address outlasts their restarts. But can one new sidecar keep a whole Pod from starting?"
 terms:

@@ -1,4 +1,6 @@
 level:
+  comments:
+    defaults: Each kind of probe has these defaults.
   learned: "**Shared dependencies.** Probing one fails every replica at once. Let liveness test only the process, and readiness whether this replica can serve."
 terms:
   - { term: liveness probe, chinese: 存活探针 }
