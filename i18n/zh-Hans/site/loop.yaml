@@ -22,10 +22,6 @@ wholeTask:
   source: zxf0da
   linted: 8nwid5
   text: 完整任务
-more:
-  source: mtivi0
-  linted: 21clii
-  text: 更多
 help:
   source: 0m2xvv
   linted: i89tar

@@ -9,6 +9,7 @@ import { EventLog } from "./event-log.tsx";
 import { LiveView } from "./live-view.tsx";
 import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
 import { useRegionLabel } from "../../ui/region-label.ts";
+import { Scroller } from "../panes/scroller.tsx";
 import { useFrame, useSession } from "../session/use-session.ts";
 import { type ViewChoice } from "./view-choice.tsx";
 import { Why } from "./why.tsx";
@@ -72,15 +73,9 @@ export function Stage({
         {view === "events" ? (
           <Events session={session} onAsk={setSubject} />
         ) : (
-          <div
-            key={view}
-            className="wb-scroll wb-view"
-            tabIndex={0}
-            role="group"
-            aria-label={workbenchText[`face.${view}`]()}
-          >
+          <Scroller key={view} className="wb-scroll wb-view" label={workbenchText[`face.${view}`]()}>
             {view === "picture" ? (picture ?? liveView(card.view ?? "cluster")) : liveView(view)}
-          </div>
+          </Scroller>
         )}
         {subject === undefined ? null : (
           <Why session={session} about={subject} onAsk={setSubject} onClose={() => setSubject(undefined)} />

@@ -94,13 +94,27 @@ export function AttemptForm(props: Props): ReactNode {
   );
 }
 
-/** The run comes last, because one column has no room for both it and the marked answer. */
+/** The later part wins where one column has no room for all: the run while it plays, and then the explanation. */
+const OUTCOME_PARTS = [
+  ".quiz-stage",
+  '.quiz-marked [data-mark="right"]',
+  ".quiz-answer > .quiz-why",
+  '.quiz-marked [data-mark="missed"]',
+  '.quiz-marked [data-mark="wrong"]',
+  ".quiz-answer .quiz-notice",
+];
+
 function showOutcome(form: HTMLFormElement, isOver: boolean): void {
   // A field that is still being edited keeps the focus.
   if (isOver || !form.contains(document.activeElement))
     form.querySelector<HTMLElement>(".quiz-bar .button-main")?.focus({ preventScroll: true });
-  for (const selector of ['.quiz-marked [data-mark="right"]', ".quiz-answer .quiz-notice", ".quiz-stage"])
-    form.querySelector(selector)?.scrollIntoView({ block: "nearest", behavior: "instant" });
+  // The bar lies over the bottom of the window, and its height depends on the verdict.
+  const bar = form.querySelector(".quiz-bar");
+  const covered = bar !== null && getComputedStyle(bar).position === "sticky" ? bar.clientHeight : 0;
+  for (const part of OUTCOME_PARTS.flatMap((selector) => form.querySelector<HTMLElement>(selector) ?? [])) {
+    part.style.scrollMarginBottom = covered === 0 ? "" : `calc(${covered}px + 0.5rem)`;
+    part.scrollIntoView({ block: "nearest", behavior: "instant" });
+  }
 }
 
 function AnswerButtons({ attempt, state, onGiveUp }: Props): ReactNode {

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { loopText } from "../text/loop.ts";
+import { workbenchText } from "../text/workbench.ts";
 
 interface Props {
   readonly className: string;
@@ -10,13 +10,13 @@ interface Props {
 
 type Side = "below" | "beside";
 
-/** In pixels. Less than this is only the padding after the text. */
+/** In pixels. Less than this is only the padding after the contents. */
 const HIDDEN_MIN = 8;
 
 /** The part of the box's size by which More scrolls. */
 const PAGE_SHARE = 0.75;
 
-/** A scrolling box with a More button while it has text out of view, because many browsers hide their scrollbars. */
+/** A scrolling box with a More button while it has something out of view, because many browsers hide their scrollbars. */
 export function Scroller({ className, label, isHidden = false, children }: Props): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const [side, setSide] = useState<Side>();
@@ -29,7 +29,7 @@ export function Scroller({ className, label, isHidden = false, children }: Props
       {side === undefined ? null : (
         <div className="lab-more">
           <button type="button" tabIndex={-1} onClick={() => box.current && scrollOn(box.current, side)}>
-            {loopText.more()} <span aria-hidden="true">{side === "below" ? "↓" : "→"}</span>
+            {workbenchText.more()} <span aria-hidden="true">{side === "below" ? "↓" : "→"}</span>
           </button>
         </div>
       )}
@@ -37,7 +37,7 @@ export function Scroller({ className, label, isHidden = false, children }: Props
   );
 }
 
-/** The side on which text is out of view, if any. */
+/** The side on which something is out of view, if any. */
 function findHiddenSide(box: HTMLElement): Side | undefined {
   if (box.scrollHeight - box.clientHeight - box.scrollTop >= HIDDEN_MIN) return "below";
   return box.scrollWidth - box.clientWidth - box.scrollLeft >= HIDDEN_MIN ? "beside" : undefined;
