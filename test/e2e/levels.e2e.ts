@@ -231,8 +231,42 @@ test("an example is inserted by a click or pasted, with the indentation of its p
   await expect(file).toHaveValue(indented);
   await file.press("Control+z");
   await expect(file).toHaveValue(lab.files[0]!.text);
+  await file.press("Control+Home");
   await bench.locator(".level-example").getByRole("button").first().click();
   await expect(file).toHaveValue(indented);
+});
+
+test("a pasted solution replaces the suggested command", async ({ page }) => {
+  const lab = labs.find(({ id }) => id === "packet/way-out")!;
+  const bench = await openLab(page, embedPath, lab.id);
+  await expect(screenOf(bench)).toContainText("$ kubectl exec shop");
+  await page.evaluate((text) => navigator.clipboard.writeText(text), `${lab.solution.commands.join("\n")}\n`);
+  await bench.locator(".xterm-helper-textarea").press("Control+v");
+  await expect(bench.locator(".level-next")).toBeVisible();
+});
+
+test("a paste also replaces the suggested command before the engine has loaded", async ({ page }) => {
+  await page.route(/\/terminal\.\w+\.js$/, () => undefined);
+  await page.goto(`${embedPath}?lab=etcd/three-sites`);
+  const prompt = page.locator("[data-prompt]");
+  await expect(prompt).toHaveValue("etcdctl member list");
+  await page.evaluate(() => navigator.clipboard.writeText("etcdctl endpoint health"));
+  await prompt.press("Control+v");
+  await expect(prompt).toHaveValue("etcdctl endpoint health");
+});
+
+test("a finale's example goes to the prompt with its placeholder selected, or into the file", async ({ page }) => {
+  const insert = async (bench: Locator): Promise<void> => {
+    await bench.locator(".level-reminder summary").click();
+    await bench.locator(".level-example").getByRole("button").first().click();
+  };
+  const commands = await openLab(page, embedPath, "etcd/patch-night");
+  await insert(commands);
+  await page.keyboard.type("etcd-2");
+  await expect(screenOf(commands)).toContainText("$ ssh etcd-2 systemctl stop etcd");
+  const file = await openLab(page, embedPath, "termination/zero-downtime");
+  await insert(file);
+  await expect(file.locator(".wb-text")).toHaveValue(/periodSeconds: 1\n {10}lifecycle:\n {12}preStop/);
 });
 
 test("a finale has the levels' help, and ends with one picture", async ({ page }) => {

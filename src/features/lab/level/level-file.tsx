@@ -1,28 +1,11 @@
-import {
-  type ReactNode,
-  type Ref,
-  type RefObject,
-  useEffectEvent,
-  useImperativeHandle,
-  useLayoutEffect,
-  useMemo,
-  useState,
-} from "react";
+import { type ReactNode, type RefObject, useEffectEvent, useLayoutEffect, useMemo, useState } from "react";
 import { useSize } from "../../../pictures/views/use-size.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { CodeArea } from "../../../workbench/editor/code-area.tsx";
 import { SizeLimit } from "../../../workbench/editor/size-limit.tsx";
-import { insertText } from "../../../workbench/editor/use-indented-paste.ts";
 import { earlyEditor } from "../../../workbench/terminal/handover.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { findBeginning, listMarkedLines } from "../model/bindings.ts";
-import { insertSnippet } from "../model/snippets.ts";
-
-/** What the level's screen can ask of the editor. */
-export interface FileHandle {
-  /** Puts a part of the level's syntax example at the cursor. */
-  readonly insert: (snippet: string) => void;
-}
 
 interface Props {
   readonly card: BenchCard;
@@ -30,27 +13,20 @@ interface Props {
   readonly text: string;
   /** The numbers of the lines to edit next, once a goal is met. Until then, the first edit's line is highlighted. */
   readonly nextLines?: readonly number[] | undefined;
-  readonly ref?: Ref<FileHandle>;
   readonly onEdit: (text: string) => void;
-}
-
-/** The path of the one file that the learner edits in a level, if it has one. */
-export function pathOfLevel({ files }: BenchCard): string | undefined {
-  return files.find(({ isEditable }) => isEditable)?.path;
 }
 
 /**
  * The editor for a level's file, which highlights the lines to edit. It is a plain text area, because the full
  * editor, Monaco, would underline half-typed text.
  */
-export function LevelFile({ card, path, text, nextLines, ref, onEdit }: Props): ReactNode {
+export function LevelFile({ card, path, text, nextLines, onEdit }: Props): ReactNode {
   const [pane, size] = useSize();
   const markedLines = useMarkedLines(card, text, nextLines);
   useInitialCursor(pane, { card, path, text });
   const nextLine = nextLines?.[0];
   // This also runs when the height changes, because an opened hint or the panel of a won level takes some of it.
   useLayoutEffect(() => centerMarkedLines(pane.current), [pane, size?.height, nextLine]);
-  useImperativeHandle(ref, () => ({ insert: (snippet) => insertAtCursor(pane.current, snippet) }));
   return (
     <section ref={pane} className="wb-panel wb-files level-file" aria-label={workbenchText.files()}>
       <header className="wb-panel-head">
@@ -98,17 +74,6 @@ function useMarkedLines(card: BenchCard, text: string, nextLines: Props["nextLin
   if (hasSearchFailed) return marked;
   if (found.join() !== marked.join()) setMarked(found);
   return marked;
-}
-
-/** Types the snippet over the range that it replaces, and then selects its first placeholder, if it has one. */
-function insertAtCursor(pane: HTMLElement | null, snippet: string): void {
-  const area = pane?.querySelector("textarea");
-  if (!area) return;
-  const { replaced, text, selected } = insertSnippet(area.value, area.selectionStart, snippet);
-  area.focus();
-  area.setSelectionRange(replaced.start, replaced.end);
-  insertText(text);
-  area.setSelectionRange(selected.start, selected.end);
 }
 
 /** Centers the highlighted lines. It scrolls only the editor, and not a phone's page. */

@@ -7,15 +7,16 @@ import { largestPaneOf } from "../model/largest-pane.ts";
 import { TaskText } from "../widgets/brief.tsx";
 import { RetiredNotice } from "../widgets/retired-notice.tsx";
 import { levelText } from "../text/level.ts";
-import { LevelExample } from "./level-example.tsx";
+import type { ExampleTarget } from "../series/insert-example.ts";
+import { LevelExample } from "../series/level-example.tsx";
 
 interface Props {
   readonly card: BenchCard;
   /** Runs the commands of a block in the task. The callbacks are absent until the level runs. */
   readonly onRun?: ((commands: string) => void) | undefined;
   readonly hasRunCommand?: boolean;
-  /** Takes a part of the example to the file or the prompt. */
-  readonly onInsert?: ((snippet: string) => void) | undefined;
+  /** Where a part of the example is inserted. */
+  readonly exampleTarget?: ExampleTarget;
   /** The button for the hint. */
   readonly hint?: ReactNode;
   /** The panel of a won level, which takes the place of the task. */
@@ -28,12 +29,12 @@ interface Props {
 
 /** The task's pane of a level: the whole task, an example of what is new in it, and the help. A win replaces it. */
 export function LevelTask(props: Props): ReactNode {
-  const { card, onRun, hasRunCommand = false, onInsert, hint, win, isHelping, children } = props;
+  const { card, onRun, hasRunCommand = false, exampleTarget, hint, win, isHelping, children } = props;
   // The cue is a line that says how to begin. One about the terminal is not needed once a command has run.
   const needsCue = hasControls(card) || !hasRunCommand;
   const cue = needsCue ? card.words.level?.cue : undefined;
   // Until the level runs, its picture has nothing to drag or click. The cue then only keeps its place.
-  const isCueEarly = hasControls(card) && onInsert === undefined;
+  const isCueEarly = hasControls(card) && exampleTarget === undefined;
   if (win !== undefined)
     return (
       <section className="wb-panel lab-guide level-task" aria-label={workbenchText.task()} data-solved>
@@ -60,7 +61,7 @@ export function LevelTask(props: Props): ReactNode {
           {card.takesCommands ? levelText.goToTerminal() : levelText.goToFile()}
         </button>
       ) : null}
-      {card.level?.example === undefined ? null : <LevelExample text={card.level.example} onInsert={onInsert} />}
+      {card.level?.example === undefined ? null : <LevelExample text={card.level.example} target={exampleTarget} />}
       {children}
     </section>
   );

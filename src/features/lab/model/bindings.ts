@@ -125,3 +125,8 @@ export function listMarkedLines(level: Level, text: string, nextLines?: readonly
   const dragged = Object.values(level.controls ?? {}).flatMap(({ field }) => linesOf(findNumber(text, field)));
   return [...(nextLines ?? linesOf(findBeginning(level, text))), ...dragged];
 }
+
+/** The path of the one file that the learner edits in a level, if it has one. */
+export function pathOfLevel({ files }: BenchCard): string | undefined {
+  return files.find(({ isEditable }) => isEditable)?.path;
+}

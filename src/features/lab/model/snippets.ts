@@ -31,12 +31,20 @@ export function commandOf(snippet: string): string {
   return snippet.replace(TRAILING_COMMENT, "").replace(LINE_BREAK, " ");
 }
 
-/** Returns the edit that inserts a snippet near the cursor, indented like the cursor's line. */
-export function insertSnippet(file: string, cursor: number, snippet: string): Insertion {
+/** Offsets in the file. */
+interface Positions {
+  readonly cursor: number;
+  /** Where the level begins, if it says so. */
+  readonly marked: number | undefined;
+}
+
+/** Returns the edit that inserts a snippet where it belongs, with the indentation of that place. */
+export function insertSnippet(file: string, { cursor, marked = cursor }: Positions, snippet: string): Insertion {
   const lines = file.split("\n");
-  const cursorRow = file.slice(0, cursor).split("\n").length - 1;
-  const { fromRow, toRow, text } = findPlace(lines, cursorRow, snippet);
-  const indented = text.replaceAll(/^/gm, indentationAt(lines, cursorRow));
+  const rowOf = (offset: number): number => file.slice(0, offset).split("\n").length - 1;
+  const row = findRowFor(lines, { cursor: rowOf(cursor), marked: rowOf(marked) }, snippet);
+  const { fromRow, toRow, text } = findPlace(lines, row, snippet);
+  const indented = text.replaceAll(/^/gm, indentationAt(lines, row));
   const isAfterLastLine = fromRow === lines.length;
   if (isAfterLastLine) {
     const end = file.length;
@@ -51,6 +59,25 @@ export function insertSnippet(file: string, cursor: number, snippet: string): In
 }
 
 /**
+ * The cursor may be anywhere, so it decides only in a gap, which is an empty but indented line, or beside the snippet's
+ * own field. Next come the file's first gap, that field in the marked document, and the marked row itself.
+ */
+function findRowFor(
+  lines: readonly string[],
+  { cursor, marked }: Record<keyof Positions, number>,
+  snippet: string,
+): number {
+  const key = YAML_KEY.exec(snippet)?.[0];
+  const isGap = (line: string = ""): boolean => /^ +$/.test(line);
+  const isBesideKey = key !== undefined && findKeyInMapping(lines, cursor, key) !== undefined;
+  if (isGap(lines[cursor]) || isBesideKey) return cursor;
+  const documentOf = (row: number): number => lines.slice(0, row).lastIndexOf("---");
+  const hasKey = (line: string, row: number): boolean =>
+    key !== undefined && line.trimStart().startsWith(key) && documentOf(row) === documentOf(marked);
+  return [lines.findIndex((line) => isGap(line)), lines.findIndex(hasKey)].find((row) => row >= 0) ?? marked;
+}
+
+/**
  * The text takes the place of the rows from `fromRow` up to, but without, `toRow`. If they are equal, it is only added.
  */
 interface Place {
@@ -59,28 +86,26 @@ interface Place {
   readonly text: string;
 }
 
-/**
- * A snippet replaces the same field near the cursor, fills the cursor's line if that is empty, or else goes beside it.
- */
-function findPlace(lines: readonly string[], cursorRow: number, snippet: string): Place {
+/** A snippet replaces the same field near the row, fills the row if that is empty, or else goes beside it. */
+function findPlace(lines: readonly string[], row: number, snippet: string): Place {
   const key = YAML_KEY.exec(snippet)?.[0];
-  const keyRow = key === undefined ? undefined : findKeyInMapping(lines, cursorRow, key);
+  const keyRow = key === undefined ? undefined : findKeyInMapping(lines, row, key);
   if (keyRow !== undefined) return { fromRow: keyRow, toRow: rowAfterEntry(lines, keyRow), text: snippet };
-  const cursorLine = (lines[cursorRow] ?? "").trim();
-  if (cursorLine === "") return { fromRow: cursorRow, toRow: cursorRow + 1, text: snippet };
-  // An item of a JSON list goes before the cursor's item. It is then never the last one, so it always takes a comma.
-  const isJsonItem = snippet.startsWith("{") && cursorLine.startsWith("{");
-  if (isJsonItem) return { fromRow: cursorRow, toRow: cursorRow, text: snippet.replace(/,?$/, ",") };
-  const nextRow = rowAfterEntry(lines, cursorRow);
+  const line = (lines[row] ?? "").trim();
+  if (line === "") return { fromRow: row, toRow: row + 1, text: snippet };
+  // An item of a JSON list goes before the row's item. It is then never the last one, so it always takes a comma.
+  const isJsonItem = snippet.startsWith("{") && line.startsWith("{");
+  if (isJsonItem) return { fromRow: row, toRow: row, text: snippet.replace(/,?$/, ",") };
+  const nextRow = rowAfterEntry(lines, row);
   return { fromRow: nextRow, toRow: nextRow, text: snippet };
 }
 
-/** The row of this key in the YAML mapping that the cursor is in. */
-function findKeyInMapping(lines: readonly string[], cursorRow: number, key: string): number | undefined {
-  const indentation = indentationAt(lines, cursorRow);
+/** The row of this key in the YAML mapping that the given row is in. */
+function findKeyInMapping(lines: readonly string[], row: number, key: string): number | undefined {
+  const indentation = indentationAt(lines, row);
   // The mapping ends at a document's separator, and at a line that is indented less.
   const isOutside = (line: string): boolean => line === "---" || (line.trim() !== "" && !line.startsWith(indentation));
-  const firstRow = lines.slice(0, cursorRow).findLastIndex(isOutside) + 1;
+  const firstRow = lines.slice(0, row).findLastIndex(isOutside) + 1;
   for (const [offset, line] of lines.slice(firstRow).entries()) {
     if (isOutside(line)) break;
     if (line.startsWith(indentation + key)) return firstRow + offset;
@@ -98,7 +123,7 @@ function rowAfterEntry(lines: readonly string[], row: number): number {
 /**
  * What to select in a text that is inserted at this offset: its first placeholder, or else the end of its first line.
  */
-function findSelection(text: string, offset: number): TextSpan {
+export function findSelection(text: string, offset: number = 0): TextSpan {
   const placeholder = PLACEHOLDER.exec(text);
   const [firstLine = ""] = text.split("\n");
   const start = offset + (placeholder?.index ?? firstLine.length);

@@ -49,7 +49,6 @@ export function LabScreen(props: ScreenProps): ReactNode {
   });
   // A solved finale `isWinning` while its picture plays the repair, and then `isWon`.
   const { isWinning, isWon } = useWinning(lab, WIN_PLAY_MILLIS);
-  const finaleHelp = useFinaleHelp(lab, isWon);
   const questionPicture = findQuestionPicture(lab, { hasTools });
   // A solved stage of the book's project shows the learner's running shop in place of its picture.
   const [reward, closeReward] = useReward(lab);
@@ -74,6 +73,10 @@ export function LabScreen(props: ScreenProps): ReactNode {
     showOwnTerminal();
     for (const command of commands.split("\n")) offer(lineToLook(session, command));
   };
+  const finaleHelp = useFinaleHelp(lab, isWon, (line, selected) => {
+    showOwnTerminal();
+    offer(line, selected);
+  });
   const leaveTerminal = (): void => setTerminalUse((use) => (use === "active" ? "left" : use));
   const isIdle = terminalUse === "unused" && !hasTools && hasNoUseForTerminal(lab);
   const terminalPane = (

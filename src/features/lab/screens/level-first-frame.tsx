@@ -7,7 +7,8 @@ import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { EarlyCaption, EarlyTerminal } from "./early-panes.tsx";
 import { EarlyFrame, type FirstFrame } from "./first-frame.tsx";
 import { Conditions } from "../series/conditions.tsx";
-import { LevelFile, pathOfLevel } from "../level/level-file.tsx";
+import { LevelFile } from "../level/level-file.tsx";
+import { pathOfLevel } from "../model/bindings.ts";
 import { LevelPicture } from "../level/level-picture.tsx";
 import { LevelTask } from "../level/level-task.tsx";
 

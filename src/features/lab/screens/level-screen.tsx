@@ -1,16 +1,15 @@
-import { type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { ScreenFrame } from "./screen-frame.tsx";
 import { Layout } from "../widgets/layout.tsx";
 import { reveal } from "../widgets/reveal.ts";
 import { linesToRun } from "../model/remote-shell.ts";
 import { type ScreenProps, useScreen } from "../state/use-screen.ts";
-import type { Workplace } from "../model/bindings.ts";
-import { type FileHandle, LevelFile, pathOfLevel } from "../level/level-file.tsx";
+import { pathOfLevel, type Workplace } from "../model/bindings.ts";
+import { LevelFile } from "../level/level-file.tsx";
 import { HelpEntries, HintToggle, LevelDrawer } from "../level/level-help.tsx";
 import { LevelOutcome } from "../level/level-outcome.tsx";
 import { LevelTask } from "../level/level-task.tsx";
 import { findNextLines } from "../model/next-lines.ts";
-import { commandOf } from "../model/snippets.ts";
 import { Win } from "../series/win.tsx";
 import { useDrawer } from "../state/use-drawer.ts";
 import { useOnward } from "../state/use-onward.ts";
@@ -44,7 +43,6 @@ export function LevelScreen(props: ScreenProps): ReactNode {
   // The level that the win's panel offers next.
   const onward = useOnward(card);
   const help = useDrawer(lab, isWon);
-  const editor = useRef<FileHandle>(null);
   // These handlers save and grade each edit of the file.
   const moves = useMoves(lab);
   useClock(lab, open.isShown);
@@ -53,13 +51,11 @@ export function LevelScreen(props: ScreenProps): ReactNode {
   // The lines that the editor highlights.
   const nextLines = useMemo(() => findNextLines(card, path, lastGraded), [card, path, lastGraded]);
   const runCommands = (block: string): void => linesToRun(session, block).split("\n").forEach(type);
-  const putAtPrompt = (line: string): void => {
-    offer(line);
+  const putAtPrompt: typeof offer = (line, selected) => {
+    offer(line, selected);
     // On a phone, the terminal may be out of view.
     reveal(document.querySelector(`[data-bench="${card.id}"] .wb-terminal`));
   };
-  const insertExample = (snippet: string): void =>
-    card.takesCommands ? putAtPrompt(commandOf(snippet)) : editor.current?.insert(snippet);
   // A click in the picture can reveal a mistake in the level's definition.
   const [authorMistake, setAuthorMistake] = useState<string>();
   const warning = authorMistake ?? score.warning;
@@ -76,7 +72,7 @@ export function LevelScreen(props: ScreenProps): ReactNode {
       card={card}
       onRun={card.takesCommands ? runCommands : undefined}
       hasRunCommand={commands.length > 0}
-      onInsert={insertExample}
+      exampleTarget={{ card, files: lab.attempt.files, write: moves.onWrite, offer: putAtPrompt }}
       hint={<HintToggle lab={lab} {...help} />}
       isHelping={help.drawer !== undefined}
       win={isWon ? <Win lab={lab} onward={onward} /> : undefined}
@@ -88,7 +84,6 @@ export function LevelScreen(props: ScreenProps): ReactNode {
   const file = (
     <LevelFile
       key={resetCount}
-      ref={editor}
       nextLines={nextLines}
       card={card}
       path={path}

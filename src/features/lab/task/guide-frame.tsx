@@ -3,18 +3,20 @@ import "./guide.lazy.css";
 import { type ReactNode, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
+import { Scroller } from "../../../workbench/panes/scroller.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
+import type { ExampleTarget } from "../series/insert-example.ts";
 import { FoldedExample } from "../series/example.tsx";
 import type { TaskStep } from "../model/steps.ts";
 import { RetiredNotice } from "../widgets/retired-notice.tsx";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "../widgets/brief.tsx";
-import { Scroller } from "./scroller.tsx";
 
 /** What a finale, the last level of a series, has in place of a lab's Help: a Hint button, and the panel it opens. */
 export interface LevelHelp {
   readonly toggle?: ReactNode;
   readonly drawer?: ReactNode;
+  readonly exampleTarget?: ExampleTarget | undefined;
 }
 
 interface Props {
@@ -105,7 +107,7 @@ function listDrawers({ stage, level }: BenchCard): readonly Drawer[] {
   return stage === undefined ? ["wholeTask", "help"] : ["help"];
 }
 
-interface StepProps extends Pick<Props, "card" | "onRun"> {
+interface StepProps extends Pick<Props, "card" | "onRun">, Pick<LevelHelp, "exampleTarget"> {
   readonly step: TaskStep;
 }
 
@@ -113,13 +115,13 @@ interface StepProps extends Pick<Props, "card" | "onRun"> {
  * Shows what a step asks for. A step is a question, or a goal: checks that the learner must make pass. A goal without a
  * text shows its first check's title. If the lab's author has written no step's text at all, the whole task follows.
  */
-export function StepText({ card, step, onRun }: StepProps): ReactNode {
+export function StepText({ card, step, onRun, exampleTarget }: StepProps): ReactNode {
   const isGoal = step.question === undefined;
   if (step.text !== undefined)
     return (
       <>
         <TaskText text={step.text} onRun={onRun} />
-        {isGoal ? <FoldedExample card={card} step={step.id} /> : null}
+        {isGoal ? <FoldedExample card={card} step={step.id} target={exampleTarget} /> : null}
       </>
     );
   const [check = step.id] = step.checks;

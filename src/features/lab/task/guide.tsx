@@ -69,13 +69,17 @@ export function Guide({ lab, score, isWinning, levelHelp, onRun }: GuideProps): 
     <GuideFrame {...frameProps} head={head} isSolved={isSolved}>
       {isSolved ? <Solved lab={lab} score={score} /> : <GuideNotes lab={lab} score={score} />}
       {isWinning ? <Brief card={card} /> : null}
-      {hasSteps ? <CurrentStep lab={lab} onRun={onRun} /> : <Requirements lab={lab} stage={stage} onRun={onRun} />}
+      {hasSteps ? (
+        <CurrentStep lab={lab} onRun={onRun} levelHelp={levelHelp} />
+      ) : (
+        <Requirements lab={lab} stage={stage} onRun={onRun} />
+      )}
     </GuideFrame>
   );
 }
 
 /** The text of the current step, and the form for any answers that it needs. */
-function CurrentStep({ lab, onRun }: Props): ReactNode {
+function CurrentStep({ lab, onRun, levelHelp }: Props & Pick<GuideProps, "levelHelp">): ReactNode {
   const { current, steps } = lab.position;
   const textBox = useScrollToNewStep(current?.text);
   if (current === undefined) return null;
@@ -86,7 +90,7 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
     <>
       <div ref={textBox} aria-live="polite" data-step={current.id}>
         <div key={current.text} className="lab-step-text">
-          <StepText card={lab.card} step={current} onRun={onRun} />
+          <StepText card={lab.card} step={current} onRun={onRun} exampleTarget={levelHelp.exampleTarget} />
         </div>
       </div>
       {isQuestion(current) ? (

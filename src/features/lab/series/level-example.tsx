@@ -1,17 +1,18 @@
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
 import { listSnippets } from "../model/snippets.ts";
-import { drawLines } from "../series/example.tsx";
 import { levelFrameText } from "../text/level-frame.ts";
 import { levelText } from "../text/level.ts";
+import { drawLines } from "./example-lines.tsx";
+import { type ExampleTarget, insertExample } from "./insert-example.ts";
 
 interface Props {
   readonly text: string;
   /** Absent until the level runs. */
-  readonly onInsert: ((snippet: string) => void) | undefined;
+  readonly target: ExampleTarget | undefined;
 }
 
 /** Shows an example of the field or the command that is new in a level. A click on a part of it inserts that part. */
-export function LevelExample({ text, onInsert }: Props): ReactNode {
+export function LevelExample({ text, target }: Props): ReactNode {
   return (
     <figure className="level-example">
       <figcaption>
@@ -19,7 +20,7 @@ export function LevelExample({ text, onInsert }: Props): ReactNode {
       </figcaption>
       <pre>
         {listSnippets(text).map((snippet, index) => (
-          <Snippet key={index} text={snippet} onInsert={onInsert} />
+          <Snippet key={index} text={snippet} target={target} />
         ))}
       </pre>
     </figure>
@@ -27,16 +28,17 @@ export function LevelExample({ text, onInsert }: Props): ReactNode {
 }
 
 /** One part of the example. It is not a `button` element, because the text of one cannot be selected and copied. */
-function Snippet({ text, onInsert }: Props): ReactNode {
+function Snippet({ text, target }: Props): ReactNode {
+  const insert = (): void => target && insertExample(target, text);
   const click = ({ currentTarget }: MouseEvent): void => {
     const selection = getSelection();
     const isSelectingText = selection?.isCollapsed === false && currentTarget.contains(selection.focusNode);
-    if (!isSelectingText) onInsert?.(text);
+    if (!isSelectingText) insert();
   };
   const press = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" && event.key !== " ") return;
     event.preventDefault();
-    onInsert?.(text);
+    insert();
   };
   const isOnlyComment = text.startsWith("#") && !text.includes("\n");
   if (isOnlyComment) return <span className="level-comment">{drawLines(text)}</span>;
