@@ -17,6 +17,7 @@ import { placeFigures } from "./src/tools/site/figure-blocks.ts";
 import { defineTerms } from "./src/cards/glossary.ts";
 import { joinQuizzes } from "./src/tools/site/join-quizzes.ts";
 import { linkClaims, markSourceNotes } from "./src/tools/site/link-claims.ts";
+import { quoteNoteHeadings } from "./src/tools/site/quote-note-headings.ts";
 import { magicComments } from "./src/tools/site/code-lines.ts";
 import { PREVENT_FOCUS_ZOOM } from "./src/tools/site/focus-zoom.ts";
 import { oldBrowserScript } from "./src/tools/site/old-browser.ts";
@@ -96,6 +97,7 @@ const config: Config = {
           remarkCjkFriendly,
           [linkClaims, { siteDir: sourceDir }],
           markSourceNotes,
+          [quoteNoteHeadings, { siteDir: sourceDir }],
           colorNames,
           placeFigures,
           makeRunnable,
@@ -144,6 +146,8 @@ const config: Config = {
     "./src/theme/site/offline.ts",
     "./src/theme/site/no-prefetch.ts",
     "./src/theme/site/follow-anchor.ts",
+    "./src/theme/site/load-islands.ts",
+    "./src/theme/site/reveal-source-notes.ts",
   ],
   themeConfig: {
     colorMode: { respectPrefersColorScheme: true },

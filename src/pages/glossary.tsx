@@ -1,15 +1,16 @@
 import useDocusaurusContext from "@docusaurus/useDocusaurusContext";
 import glossary from "@generated/workbook/default/glossary.json";
 import Layout from "@theme/Layout";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect } from "react";
 import type { Term } from "../ui/contents/glossary.ts";
 import { Inline } from "../ui/prose.tsx";
+import { useFilter } from "../ui/use-filter.ts";
 import { bookText } from "../text/book.ts";
 import { ChapterLink } from "../features/book/claims/chapter-link.tsx";
 
 /** The terms of the field, English and Chinese, each with its meaning and its chapter. */
 export default function GlossaryPage(): ReactNode {
-  const [text, setText] = useState("");
+  const [text, setText] = useFilter("text");
   const isEnglish = useDocusaurusContext().i18n.currentLocale === "en";
   const terms = glossary as readonly Term[];
   const matches = terms.filter((term) => matchesFilter(term, text.trim().toLowerCase()));

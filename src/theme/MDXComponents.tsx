@@ -6,6 +6,7 @@ import { Lab } from "@site/src/features/lab/lab.tsx";
 import { ChapterHead } from "@site/src/features/book/chapter/chapter-head.tsx";
 import { ChapterLevel, ChapterSeriesRunner } from "@site/src/features/book/chapter/chapter-series.tsx";
 import { Finish } from "@site/src/features/book/chapter/finish.tsx";
+import { SourceNote } from "@site/src/features/book/chapter/source-note.tsx";
 import { Reveal } from "@site/src/features/book/chapter/reveal.tsx";
 import { ChapterQuestion } from "@site/src/features/quiz/interview/chapter-question.tsx";
 import { Quiz } from "@site/src/features/quiz/quiz.tsx";
@@ -27,6 +28,7 @@ const components: typeof MDXComponents = {
   Level: ChapterLevel,
   Quiz,
   Reveal,
+  SourceNote,
   SeriesRunner: ChapterSeriesRunner,
   Term,
   View: ViewFigure,

@@ -106,3 +106,29 @@ test("Chinese search finds chapters by a long word, a synonym, English, full-wid
   const [first, second] = await findPages(index, "就绪探针");
   expect([first.title, second.url]).toEqual([expect.stringMatching(/^探针：\S+$/), "glossary/#readiness-probe"]);
 });
+
+test("search leads from a term to the section that introduces it", async () => {
+  const index = await indexAt("/");
+  for (const [text, url] of [
+    ["CNI", "/one-to-ten/cni/#read-the-configuration"],
+    ["readiness probe", "/life-of-a-pod/probes/#readiness-should-this-pod-get-traffic"],
+    ["taint", "/control-plane/scheduling-methods/#dedicate-nodes"],
+    ["ConfigMap", "/foundations/configuration/#keep-settings-in-a-configmap"],
+    ["CrashLoopBackOff", "/foundations/first-steps/#troubleshooting"],
+  ])
+    expect.soft((await findPages(index, text))[0].url).toBe(url);
+  expect((await findPages(index, "kube-proxy"))[0].url).toMatch(/\/kube-proxy\/(?!#troubleshooting)/);
+});
+
+test("no excerpt of a search for a glossary term is only a label or a number", async () => {
+  const index = await indexAt("/");
+  for (const [text] of namesAt("/").filter((_, at) => at % 8 === 0)) {
+    const excerpts = (await findPages(index, text)).map(({ excerpt }) => excerpt.join(""));
+    expect
+      .soft(
+        excerpts.filter((excerpt) => excerpt.length < 18),
+        text,
+      )
+      .toEqual([]);
+  }
+});

@@ -24,7 +24,7 @@ export function onRouteDidUpdate({ location, previousLocation }: Navigation): vo
   setTimeout(stop, FOLLOW_MILLIS_MAX);
 }
 
-function targetOf(hash: string): Element | null {
+export function targetOf(hash: string): Element | null {
   // A hash may contain an invalid escape sequence.
   try {
     return document.getElementById(decodeURIComponent(hash.slice(1)));

@@ -1,7 +1,8 @@
 import { useLocation } from "@docusaurus/router";
 import useDocusaurusContext from "@docusaurus/useDocusaurusContext";
 import { type MouseEvent, type ReactNode, useEffect } from "react";
-import { restorePosition, savePosition } from "./scroll-position.ts";
+import { DOCK_KEY, DOCK_OPEN } from "../../workbench/dock/root-attributes.ts";
+import { carryPosition, restorePosition } from "./scroll-position.ts";
 
 /** The navbar's links to this page in the other languages. `mobile` is set in the menu of a narrow window. */
 export function LanguageSwitch({ mobile = false }: { readonly mobile?: boolean }): ReactNode {
@@ -33,9 +34,14 @@ export function LanguageSwitch({ mobile = false }: { readonly mobile?: boolean }
   });
 }
 
-/** The query has the open lab or an explorable's settings, and a hash with `=` is a shared moment. */
+/** The query has the open lab or an explorable's settings. */
 function carryPageState({ currentTarget: link }: MouseEvent<HTMLAnchorElement>): void {
-  const heading = savePosition(link.pathname);
   link.search = location.search;
-  link.hash = location.hash.includes("=") ? location.hash : heading;
+  link.hash = carryPosition(link.pathname);
+  try {
+    if (document.documentElement.hasAttribute(DOCK_OPEN)) sessionStorage.setItem(DOCK_KEY + link.pathname, "open");
+    else sessionStorage.removeItem(DOCK_KEY + link.pathname);
+  } catch {
+    // Without storage, the other page opens without its cluster.
+  }
 }

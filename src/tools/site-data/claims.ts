@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Lab, Quiz } from "@workbook/labs";
+import { sourceNoteId, withSourceNotes } from "../../features/book/chapter/source-notes.ts";
 import { chapterName } from "../../ui/contents/book.ts";
 import {
   type Claim,
@@ -75,12 +76,30 @@ function resolveClaim(stored: StoredClaim, file: ClaimsFile, context: ClaimConte
   };
 }
 
-/** The first section of the page that cites a claim. */
+/** The first section of the page that cites a claim, or the source note that cites it first. */
 function sectionCiting(page: Page, claim: string): Claim["places"][number] | undefined {
   const position = page.text.search(new RegExp(`\\b${claim}\\b`));
   if (position < 0) return undefined;
-  const anchor = [...page.text.slice(0, position).matchAll(new RegExp(HEADING_ID, "gm"))].at(-1)?.[1];
-  return { name: chapterName(page), path: anchor === undefined ? page.path : `${page.path}#${anchor}` };
+  const before = page.text.slice(0, position);
+  const anchor = openSourceNoteOf(before) ?? [...before.matchAll(new RegExp(HEADING_ID, "gm"))].at(-1)?.[1];
+  return {
+    name: chapterName(page),
+    path: withSourceNotes(anchor === undefined ? page.path : `${page.path}#${anchor}`),
+  };
+}
+
+/** The id of the `:::source` block in which this beginning of a page ends, if it ends in one. */
+function openSourceNoteOf(markdown: string): string | undefined {
+  const fences = markdown.match(/^:::.*/gm) ?? [];
+  const count = fences.filter((fence) => fence === ":::source").length;
+  return fences.at(-1) === ":::source" ? sourceNoteId(count) : undefined;
+}
+
+/** The id of the first `:::source` block of a page that cites a claim. */
+export function sourceNoteCiting(markdown: string, claim: string): string | undefined {
+  return Array.from(markdown.matchAll(new RegExp(`\\b${claim}\\b`, "g")))
+    .map(({ index }) => openSourceNoteOf(markdown.slice(0, index)))
+    .find((id) => id !== undefined);
 }
 
 /** A source is named after its site and page, such as `kubernetes.io: pod-lifecycle`. */

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Words } from "@workbook/labs";
+import { withSourceNotes } from "../../features/book/chapter/source-notes.ts";
 import type { QuestionGroup } from "../../features/quiz/interview/interview-question.ts";
 import { readYaml } from "../../translations/data.ts";
 import type { NoteHeading } from "../../ui/contents/claim.ts";
@@ -10,7 +11,7 @@ import { linkLesson, type StoredLesson } from "./lessons.ts";
 
 const FILE = "docs/note-headings.yaml";
 
-interface StoredHeading extends StoredLesson, Pick<NoteHeading, "claim" | "isNested" | "english" | "chinese"> {
+export interface StoredHeading extends StoredLesson, Pick<NoteHeading, "claim" | "isNested" | "english" | "chinese"> {
   /** The id of an interview question. */
   readonly question: string;
 }
@@ -28,9 +29,11 @@ export function readHeadings(siteDir: string): readonly StoredHeading[] {
 export function linkHeading(heading: StoredHeading, { pages, interview, words }: HeadingContext): NoteHeading {
   const asked = interview.flatMap(({ questions }) => questions).find(({ id }) => id === heading.question);
   if (asked === undefined) throw new Error(`${FILE}: ${heading.claim}: there is no question ${heading.question}`);
+  const { section, lab } = linkLesson(heading, pages, words);
   return {
     ...heading,
-    ...linkLesson(heading, pages, words),
+    section: { ...section, url: withSourceNotes(section.url) },
+    lab,
     question: { name: asked.question, url: `/questions/#${asked.id}` },
   };
 }

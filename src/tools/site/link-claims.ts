@@ -1,11 +1,12 @@
 import { findAndReplace } from "mdast-util-find-and-replace";
+import { sourceNoteId } from "../../features/book/chapter/source-notes.ts";
 import { claimPath } from "../../ui/contents/claim.ts";
 import { readClaims, type StoredClaim } from "../site-data/claims.ts";
 import { readCatalog } from "./site-languages.ts";
 
 type Tree = Parameters<typeof findAndReplace>[0];
 
-interface Node {
+export interface Node {
   readonly type: string;
   readonly name?: string | null;
   children?: Node[];
@@ -28,17 +29,22 @@ export function linkClaims({ siteDir }: { readonly siteDir: string }): (tree: No
 }
 
 /** The style sheet hides elements with this attribute until the reader turns on "Show source notes". */
-const SOURCE_NOTES = { "data-source-notes": "" } as const;
+export const SOURCE_NOTES = { "data-source-notes": "" } as const;
 
 /** A remark plugin: a `:::source` block, which comments on the source notes, becomes an element that is hidden by default. */
 export function markSourceNotes(): (tree: Node) => void {
-  const mark = (node: Node): Node =>
-    node.type === "containerDirective" && node.name === "source"
-      ? { ...node, data: { hName: "div", hProperties: { className: ["source-note"], ...SOURCE_NOTES } } }
-      : node;
   return (tree) => {
-    tree.children = (tree.children ?? []).map(mark);
+    const notes = (tree.children ?? []).filter(isSourceNote);
+    const mark = (node: Node): Node => {
+      const id = sourceNoteId(notes.indexOf(node) + 1);
+      return { ...node, data: { hName: "SourceNote", hProperties: { id } } };
+    };
+    tree.children = (tree.children ?? []).map((node) => (isSourceNote(node) ? mark(node) : node));
   };
+}
+
+function isSourceNote({ type, name }: Node): boolean {
+  return type === "containerDirective" && name === "source";
 }
 
 interface Claims {

@@ -3,7 +3,14 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
 import { removePath } from "../../disk/files.mjs";
-import { CELL_BREAK, PASSAGE_BREAK, toIndexed } from "../../features/book/search/search-pairs.ts";
+import {
+  CELL_BREAK,
+  NOTE_MARK,
+  PASSAGE_BREAK,
+  TERM_END,
+  TERM_START,
+  toIndexed,
+} from "../../features/book/search/search-pairs.ts";
 import type { Synonyms } from "../../features/book/search/search-terms.ts";
 import { readYaml } from "../../translations/data.ts";
 import { languages } from "../../translations/languages.ts";
@@ -82,12 +89,13 @@ function entriesIn(html: string): readonly object[] {
       .replaceAll("&amp;", "&")
       .trim();
   const title = textOf(/<h1>(.*?)<\/h1>/.exec(html)?.[1]);
-  const matches = html.matchAll(/<dt id="?([^">]+)"?>(.*?)<dd>(.*?)(?:<small>|<\/div>)/g);
-  return Array.from(matches, ([, id, term, meaning]) => ({
+  const matches = html.matchAll(/<dt id="?([^">]+)"?>(.*?)<dd>(.*?)(?:<small><a href="?([^">]+)|<\/div>)/g);
+  return Array.from(matches, ([, id, term, meaning, chapter]) => ({
     url: `glossary/#${id}`,
     title,
     section: textOf(term),
     excerpt: [textOf(meaning)],
+    chapter,
   }));
 }
 
@@ -96,11 +104,14 @@ function forIndex(html: string): string {
   return (
     html
       .replace(/(<span [^>]*data-source-notes[^>]*>[^<]*<\/span>)<\/h1>/, "</h1><p>$1</p>")
+      .replace(/<div [^>]*class="?source-note.*?<\/div>/gs, (note) => note.replace(/<(?:p|li)>/g, `$&${NOTE_MARK} `))
+      .replace(/<span [^>]*data-source-notes[^>]*>/g, `$& ${NOTE_MARK} `)
+      .replace(/<strong><span><span class="?term\b.*?<\/strong>/gs, `${TERM_START}$&${TERM_END}`)
       .replace(/<dt (id=[^>]+)>(.*?)(?:<\/dt>)?(?=<dd)/g, "<h6 $1>$2</h6>")
       // Pagefind skips labels, but the points of an interview answer are the labels of their checkboxes.
       .replace(/<li><label>(.*?)<\/label>/g, "<li>$1")
-      // Minified HTML does not close these two, so a selector would also exclude what follows them.
-      .replace(/<thead>.*?(?=<tbody)|<p class="?claim-line.*?(?=<(?!\/?(?:a|span)\b|!))/g, "")
+      // Minified HTML does not close these, so a selector would also exclude what follows them.
+      .replace(/<dt>[^<]*|<thead>.*?(?=<tbody)|<p class="?claim-line.*?(?=<(?!\/?(?:a|span)\b|!))/g, "")
       .replace(/<(?:p|li|dd|pre)(?: [^>]*)?>|<tr(?: [^>]*)?><t[dh][^>]*>|<\/h[1-6]>/g, `$& ${PASSAGE_BREAK} `)
       .replace(/(?<!<tr[^>]*>)<t[dh](?: [^>]*)?>/g, `$& ${CELL_BREAK} `)
       .replace(/<div class="?token-line[^>]*>(.*?)<br\/?><\/div>/g, "$1 ")

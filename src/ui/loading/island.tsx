@@ -2,12 +2,13 @@ import { type ReactNode, startTransition, Suspense, useEffect, useState } from "
 import { repeatEarlyClicks } from "./early-clicks.ts";
 import { LoadBoundary } from "./load-boundary.tsx";
 import { restoreIslandState } from "./island-state.ts";
+import { servedHtml } from "./served-islands.ts";
 import { whenNear } from "./when-near.ts";
 
 interface Props {
   /** Unique in the book. */
   readonly name: string;
-  /** Shown while the content loads, after navigating from another page. */
+  /** Shown while the content loads, if its served HTML is missing. */
   readonly waiting: ReactNode;
   /** When the content replaces the served HTML. By default, when it comes near the window. */
   readonly hydrates?: "never" | "near" | "now";
@@ -58,17 +59,7 @@ function hydrateAllFor({ key, ctrlKey, metaKey, defaultPrevented }: KeyboardEven
 if (typeof document !== "undefined") document.addEventListener("keydown", hydrateAllFor);
 
 function servedElement(name: string): ReactNode {
-  const html = serverHtml.get(name);
+  const html = servedHtml.get(name);
   if (html === undefined) return undefined;
   return <div key="served" className="place" data-place={name} dangerouslySetInnerHTML={{ __html: html }} />;
 }
-
-/** The server-rendered HTML of each island, read before React hydrates the page. */
-const serverHtml: ReadonlyMap<string, string> = new Map(
-  typeof document === "undefined"
-    ? []
-    : Array.from(document.querySelectorAll<HTMLElement>("[data-place]"), (island) => [
-        island.dataset["place"] ?? "",
-        island.innerHTML,
-      ]),
-);

@@ -1,18 +1,17 @@
 import Link from "@docusaurus/Link";
 import Layout from "@theme/Layout";
-import { Fragment, type ReactNode, useState } from "react";
+import { Fragment, type ReactNode } from "react";
 import { ClaimEntry } from "./claim-entry.tsx";
-import { type Claim, type Note, type ClaimVerdict, verdicts } from "../../../ui/contents/claim.ts";
+import { type Claim, type Note, verdicts } from "../../../ui/contents/claim.ts";
 import { claimsText } from "../text/claims.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
-
-type Choice = ClaimVerdict | "every";
+import { useFilter } from "../../../ui/use-filter.ts";
 
 /** All claims of one note; src/tools/site/site-plugin.ts adds a route for each. */
 export default function NotePage({ note }: { readonly note: Note }): ReactNode {
   const isLive = useIsHydrated();
-  const [choice, setChoice] = useState<Choice>("every");
-  const [text, setText] = useState("");
+  const [choice, setChoice] = useFilter("verdict");
+  const [text, setText] = useFilter("text");
   const matches = note.claims.filter((claim) => matchesFilter(claim, choice, text));
   const title = claimsText.noteTitle({ id: note.id, title: note.title });
   return (
@@ -37,8 +36,8 @@ export default function NotePage({ note }: { readonly note: Note }): ReactNode {
           </label>
           <label>
             {claimsText.show()}{" "}
-            <select value={choice} onChange={(event) => setChoice(event.target.value as Choice)} disabled={!isLive}>
-              <option value="every">{claimsText.everything()}</option>
+            <select value={choice} onChange={(event) => setChoice(event.target.value)} disabled={!isLive}>
+              <option value="">{claimsText.everything()}</option>
               {verdicts.map((verdict) => (
                 <option key={verdict} value={verdict}>
                   {claimsText[`verdict.${verdict}`]()}
@@ -59,8 +58,8 @@ export default function NotePage({ note }: { readonly note: Note }): ReactNode {
   );
 }
 
-function matchesFilter(claim: Claim, choice: Choice, text: string): boolean {
-  if (choice !== "every" && claim.verdict !== choice) return false;
+function matchesFilter(claim: Claim, choice: string, text: string): boolean {
+  if (choice !== "" && claim.verdict !== choice) return false;
   const haystack = `${claim.id} ${claim.claim} ${claim.chinese ?? ""} ${claim.correction}`.toLowerCase();
   return text
     .toLowerCase()

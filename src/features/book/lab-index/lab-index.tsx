@@ -6,6 +6,7 @@ import { book } from "../../../ui/contents/contents.ts";
 import { course, labItems } from "../../../ui/contents/course.ts";
 import type { LabItem } from "../../../ui/contents/series.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
+import { useFilter } from "../../../ui/use-filter.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { isFoundBy, LAB_STATES, stateOf } from "./lab-row.tsx";
 import { RetiredLabs } from "./retired-labs.tsx";
@@ -30,11 +31,13 @@ function groups(): readonly { readonly title: string; readonly pages: readonly B
 /** The offered labs by subject, with filters. A search also finds retired ones. */
 export function LabIndex(): ReactNode {
   const { progress } = useProgress();
-  const [subject, setSubject] = useState(ANY);
-  const [difficulty, setDifficulty] = useState(ANY);
+  const [subject, setSubject] = useFilter("subject");
+  const [difficulty, setDifficulty] = useFilter("difficulty");
+  const [state, setState] = useFilter("state");
   // The filter uses the progress at the time of its choice, or starting a lab would hide that lab.
-  const [stateFilter, setStateFilter] = useState({ state: ANY, progress });
-  const [query, setQuery] = useState("");
+  const [stateFilter, setStateFilter] = useState({ state, progress });
+  if (stateFilter.state !== state) setStateFilter({ state, progress });
+  const [query, setQuery] = useFilter("text");
   const isSearching = query.trim() !== "";
   // A search finds a level itself, and not its series.
   const candidates: readonly LabItem[] = isSearching ? course.labs.filter((lab) => isFoundBy(query, lab)) : labItems;
@@ -54,22 +57,25 @@ export function LabIndex(): ReactNode {
       <form className="claim-filter" role="search" onSubmit={(event) => event.preventDefault()}>
         <label>
           {labIndexText.search()}
-          <input type="search" autoComplete="off" onChange={(event) => setQuery(event.target.value)} />
+          <input type="search" value={query} autoComplete="off" onChange={(event) => setQuery(event.target.value)} />
         </label>
         <Filter
           label={labIndexText.subject()}
           options={subjects.map(({ id, title }) => [id, shortTitle(title)])}
+          value={subject}
           onChange={setSubject}
         />
         <Filter
           label={labIndexText.difficulty()}
           options={DIFFICULTIES.map((id) => [id, labIndexText[id as keyof typeof labIndexText]()])}
+          value={difficulty}
           onChange={setDifficulty}
         />
         <Filter
           label={labIndexText.progress()}
           options={LAB_STATES.map((id) => [id, labIndexText[id]()])}
-          onChange={(state) => setStateFilter({ state, progress })}
+          value={state}
+          onChange={setState}
         />
         <output>{bookText.labs({ count })}</output>
       </form>
@@ -95,14 +101,15 @@ export function LabIndex(): ReactNode {
 interface FilterProps {
   readonly label: string;
   readonly options: readonly (readonly [value: string, label: string])[];
+  readonly value: string;
   readonly onChange: (value: string) => void;
 }
 
-function Filter({ label, options, onChange }: FilterProps): ReactNode {
+function Filter({ label, options, value: chosen, onChange }: FilterProps): ReactNode {
   return (
     <label>
       {label}
-      <select autoComplete="off" onChange={(event) => onChange(event.target.value)}>
+      <select value={chosen} autoComplete="off" onChange={(event) => onChange(event.target.value)}>
         <option value={ANY}>{labIndexText.any()}</option>
         {options.map(([value, text]) => (
           <option key={value} value={value}>

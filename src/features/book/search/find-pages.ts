@@ -4,13 +4,22 @@ import {
   excerptOf,
   fitOf,
   type IndexedPage,
+  introductionOf,
   matchOf,
   type Passage,
   passagesOf,
   type Query,
   scoreOf,
 } from "./search-passages.ts";
-import { genericStemsOf, type SearchTerm, type Synonyms, synonymsIn, termsOf, termsOfQuery } from "./search-terms.ts";
+import {
+  genericStemsOf,
+  phraseOf,
+  type SearchTerm,
+  type Synonyms,
+  synonymsIn,
+  termsOf,
+  termsOfQuery,
+} from "./search-terms.ts";
 
 /** A passage of the book that matches a query. */
 export interface SearchHit {
@@ -27,7 +36,12 @@ export interface SearchIndex {
   readonly pagefind: Pagefind;
   readonly synonyms: Synonyms;
   /** The glossary's entries, each with its term as the section. */
-  readonly entries: readonly SearchHit[];
+  readonly entries: readonly Entry[];
+}
+
+interface Entry extends SearchHit {
+  /** The address of the chapter that explains the term, if one does. */
+  readonly chapter?: string;
 }
 
 /** The subset of Pagefind's browser API in use. */
@@ -56,6 +70,8 @@ const PAGES_FETCHED = 16;
 const SPAN_WORDS = 30;
 /** A term that occurs this often says almost nothing. */
 const COMMON_OCCURRENCES = 8000;
+/** More than any passage earns by its words. */
+const INTRODUCTION_SCORE = 1000;
 const SYNONYM_WEIGHT = 0.9;
 /** Pairs overlap, so a Chinese word would otherwise count several times. */
 const PAIR_WEIGHT = 0.6;
@@ -102,7 +118,7 @@ export async function findPages(index: SearchIndex, text: string): Promise<reado
 }
 
 /** The glossary is too long to rank well, so a term is looked up by its names. "network namespace (netns) · 网络命名空间" has four. */
-export function findEntries(index: SearchIndex, text: string): readonly SearchHit[] {
+export function findEntries(index: SearchIndex, text: string): readonly Entry[] {
   const wanted = new Set([text, ...synonymsOf(index, text)].map(normalize));
   return index.entries.filter(({ section = "" }) =>
     section.split("·").some((name) => [name, ...name.split(/[()（）]/)].some((part) => wanted.has(normalize(part)))),
@@ -117,8 +133,9 @@ function normalize(text: string): string {
   return text.toLowerCase().replace(/\s/g, "");
 }
 
-/** The best passage of each of the best pages. */
-export async function rankPages({ pagefind, synonyms }: SearchIndex, text: string): Promise<readonly SearchHit[]> {
+/** The best passage of each of the best pages. For a term of the glossary, the first is the one that introduces it. */
+export async function rankPages(index: SearchIndex, text: string): Promise<readonly SearchHit[]> {
+  const { pagefind, synonyms } = index;
   const terms = termsOfQuery(text);
   const last = terms.at(-1);
   if (last === undefined) return [];
@@ -144,13 +161,16 @@ export async function rankPages({ pagefind, synonyms }: SearchIndex, text: strin
     unfinished,
   };
   const rowWeight = terms.length <= SUBJECT_TERMS_MAX ? SECONDARY_WEIGHT : 1;
+  const entries = findEntries(index, text);
   const matches = await Promise.all(
     candidatesOf(found).map(async ({ result, topic }) => {
       const page = await pageOf(result);
+      const introduction = introductionIn(page, terms, entries);
+      if (introduction !== undefined) return [{ ...introduction, score: introduction.score + topic }];
       if (!ERRORS_PAGE.test(page.url)) return bestPassageOf(page, query, topic);
       const isTitle = normalize(page.title).startsWith(normalize(text));
-      const introduction = { ...page, passages: page.passages.filter(({ section }) => section === undefined) };
-      return isTitle ? bestPassageOf(introduction, query, topic) : bestRowsOf(page, query, rowWeight);
+      const lead = { ...page, passages: page.passages.filter(({ section }) => section === undefined) };
+      return isTitle ? bestPassageOf(lead, query, topic) : bestRowsOf(page, query, rowWeight);
     }),
   );
   const ranked = matches.flat().toSorted(byScore);
@@ -228,13 +248,26 @@ function matchesIn({ title, passages }: Page, query: Query): readonly Match[] {
   return matches.filter(({ score }) => score > 0).toSorted(byScore);
 }
 
+/** A chapter that is named after a term comes before the one that first explains it. */
+function introductionIn(page: Page, name: readonly SearchTerm[], entries: readonly Entry[]): Match | undefined {
+  const { url, title, passages } = page;
+  const [subject = ""] = title.split(/[:：]/);
+  const isSubject = entries.length > 0 && !MANUAL_PAGE.test(url) && phraseOf(termsOf(subject)) === phraseOf(name);
+  const explainsIt = isSubject || entries.some(({ chapter }) => chapter === url);
+  const passage = explainsIt ? introductionOf(name, passages) : undefined;
+  return passage && { title, passage, score: INTRODUCTION_SCORE * (isSubject ? 2 : 1) };
+}
+
 function bestPassageOf(page: Page, query: Query, topic: number): readonly Match[] {
   const [best] = matchesIn(page, query);
   if (best === undefined) return [];
   const title = termsOf(page.title);
   const inTitle = (matchOf(title, query) + fitOf(title, query)) / 2;
   const weight = weightOf(page.url, [...title, ...best.passage.heading], query);
-  return [{ ...best, score: (best.score + inTitle + topic) * weight }];
+  // If only the heading matches, any passage below it does, and the first is the one to show.
+  const isByHeading = matchOf([...best.passage.terms, ...best.passage.wordings.flat()], query) === 0;
+  const first = isByHeading ? page.passages.find(({ url }) => url === best.passage.url) : undefined;
+  return [{ ...best, passage: first ?? best.passage, score: (best.score + inTitle + topic) * weight }];
 }
 
 function bestRowsOf(page: Page, query: Query, weight: number): readonly Match[] {

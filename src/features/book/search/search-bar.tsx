@@ -1,6 +1,7 @@
 import Link from "@docusaurus/Link";
 import useBaseUrl from "@docusaurus/useBaseUrl";
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { searchText } from "../text/search.ts";
 import type { SearchHit, SearchIndex } from "./find-pages.ts";
 import { isComposing } from "../../../ui/input-method.ts";
@@ -9,7 +10,7 @@ import { isComposing } from "../../../ui/input-method.ts";
 export function SearchBar(): ReactNode {
   const frame = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
-  const { hits, status, search, clear } = useSearch();
+  const { hits, status, search, searchNow, clear } = useSearch();
   // The reader may have typed before hydration.
   useEffect(() => {
     if (document.activeElement === field.current) search(field.current?.value ?? "");
@@ -26,24 +27,37 @@ export function SearchBar(): ReactNode {
   const onBlur = ({ relatedTarget }: FocusEvent): void => {
     if (relatedTarget !== null && frame.current?.contains(relatedTarget) !== true) clear();
   };
-  const onKey = (event: KeyboardEvent<HTMLInputElement>): void => {
+  const links = (): readonly HTMLElement[] => [...(frame.current?.querySelectorAll("a") ?? [])];
+  const onKey = (event: KeyboardEvent): void => {
+    const { key, target } = event;
+    const input = field.current;
     // The browser would empty the field on an Escape that only cancels a composition.
-    if (isComposing(event.nativeEvent)) return event.key === "Escape" ? event.preventDefault() : undefined;
-    if (event.key === "Enter") frame.current?.querySelector("a")?.click();
-    if (event.key !== "Escape") return;
-    event.currentTarget.value = "";
-    clear();
+    if (input === null || isComposing(event.nativeEvent)) return key === "Escape" ? event.preventDefault() : undefined;
+    if (key === "Escape") {
+      input.value = "";
+      input.focus();
+      return clear();
+    }
+    if (key === "ArrowDown" || key === "ArrowUp") event.preventDefault();
+    if (target === input) {
+      // The list may still be that of an earlier text.
+      if (key === "Enter") searchNow(input.value, () => links()[0]?.click());
+      if (key === "ArrowDown") searchNow(input.value, () => links()[0]?.focus());
+      return;
+    }
+    const at = links().indexOf(target as HTMLElement);
+    if (key === "ArrowDown") links()[at + 1]?.focus();
+    if (key === "ArrowUp") (links()[at - 1] ?? input).focus();
   };
   const label = searchText.label();
   return (
-    <div ref={frame} className="search" onBlur={onBlur}>
+    <div ref={frame} className="search" onBlur={onBlur} onKeyDown={onKey}>
       <input
         type="search"
         placeholder={label}
         aria-label={label}
         onChange={(event) => search(event.target.value)}
         onFocus={(event) => search(event.target.value)}
-        onKeyDown={onKey}
         ref={field}
       />
       <span role="status" className={hits.length > 0 || status === "" ? "visually-hidden" : "search-said"}>
@@ -72,6 +86,8 @@ interface Search {
   readonly hits: readonly SearchHit[];
   readonly status: string;
   readonly search: (text: string) => void;
+  /** Searches without a pause, and calls `then` once the results are shown, unless the text has changed by then. */
+  readonly searchNow: (text: string, then: () => void) => void;
   readonly clear: () => void;
 }
 
@@ -89,14 +105,15 @@ function useSearch(): Search {
     latestRequest.current += 1;
     setResults(NO_RESULTS);
   }, []);
-  const find = async (text: string): Promise<void> => {
+  const find = async (text: string, then?: () => void): Promise<void> => {
+    if (text.trim() === "") return clear();
     const request = (latestRequest.current += 1);
     try {
       const { findPages, openIndex } = await import("./find-pages.ts");
       index.current ??= openIndex(base, failures.current);
       const [opened] = await Promise.all([
         index.current,
-        new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MILLIS)),
+        new Promise((resolve) => setTimeout(resolve, then === undefined ? TYPING_PAUSE_MILLIS : 0)),
       ]);
       if (request !== latestRequest.current) return;
       const hits = await findPages(opened, text);
@@ -104,14 +121,15 @@ function useSearch(): Search {
       // Pagefind reports a part of its index that did not load as no results.
       const status =
         hits.length === 0 && !navigator.onLine ? searchText.noneOffline() : searchText.found({ count: hits.length });
-      setResults({ hits, status });
+      flushSync(() => setResults({ hits, status }));
+      then?.();
     } catch {
       index.current = undefined;
       failures.current += 1;
       if (request === latestRequest.current) setResults({ hits: [], status: whyUnavailable() });
     }
   };
-  return { ...results, clear, search: (text) => (text.trim() === "" ? clear() : void find(text)) };
+  return { ...results, clear, search: (text) => void find(text), searchNow: (text, then) => void find(text, then) };
 }
 
 function whyUnavailable(): string {

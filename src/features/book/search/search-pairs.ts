@@ -12,6 +12,10 @@ export const PASSAGE_BREAK = "¶";
 export const CELL_BREAK = "·";
 /** Follows each of the wordings before a passage, which are matched but not shown. */
 export const WORDING_END = "¦";
+/** Marks a passage that shows some of its text only with the source notes. */
+export const NOTE_MARK = "§";
+/** Are around a glossary term where a chapter defines it. */
+export const [TERM_START, TERM_END] = ["⟦", "⟧"] as const;
 
 export function pairsOf(run: string): readonly string[] {
   return Array.from(run).flatMap((character, index, all) => (index === 0 ? [] : [all[index - 1] + character]));

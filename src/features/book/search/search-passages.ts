@@ -1,6 +1,15 @@
 // Finds the passage of a page that answers a query best. It need not have all terms, because no page has all of a pasted error.
-import { CELL_BREAK, fromIndexed, PASSAGE_BREAK, WORDING_END } from "./search-pairs.ts";
-import { type SearchTerm, termsOf } from "./search-terms.ts";
+import { withSourceNotes } from "../chapter/source-notes.ts";
+import {
+  CELL_BREAK,
+  fromIndexed,
+  NOTE_MARK,
+  PASSAGE_BREAK,
+  TERM_END,
+  TERM_START,
+  WORDING_END,
+} from "./search-pairs.ts";
+import { phraseOf, type SearchTerm, termsOf } from "./search-terms.ts";
 
 /** A page as Pagefind stores it. */
 export interface IndexedPage {
@@ -37,6 +46,8 @@ export interface Passage {
   readonly heading: readonly SearchTerm[];
   /** What a reader who needs it would ask: each symptom or message of a row, or an answer's question. */
   readonly asked: readonly (readonly SearchTerm[])[];
+  /** The glossary terms that it defines. */
+  readonly defined: readonly (readonly SearchTerm[])[];
   /** From docs/search-wordings.yaml. */
   readonly wordings: readonly (readonly SearchTerm[])[];
 }
@@ -44,25 +55,68 @@ export interface Passage {
 export function passagesOf({ url, content, anchors }: IndexedPage): readonly Passage[] {
   const words = content.split(/\s+/);
   const headings = anchors.filter(({ element }) => /^h[2-6]$/.test(element));
-  const starts = anchors.filter((anchor) => headings.includes(anchor) || isErrorRow(anchor));
-  return [undefined, ...starts].flatMap((anchor, at) => {
-    if (anchor?.id === "further-reading") return [];
-    const above = starts.slice(0, at).findLast((start) => !isErrorRow(start));
+  const starts = anchors.filter((anchor) => headings.includes(anchor) || isErrorRow(anchor) || isSourceNote(anchor));
+  return [undefined, ...starts].flatMap((start, at) => {
+    const above = starts.slice(0, at).findLast((anchor) => headings.includes(anchor));
+    if (above?.id === "further-reading") return [];
     const section = above === undefined ? undefined : fromIndexed(above.text);
     const heading = termsOf(section ?? "");
-    const [, ...parts] = words.slice(anchor?.location, starts[at]?.location).join(" ").split(PASSAGE_BREAK);
-    const texts = parts.map(splitWordings).filter(({ text }) => text !== "");
+    const [, ...parts] = words.slice(start?.location, starts[at]?.location).join(" ").split(PASSAGE_BREAK);
     const question = url.endsWith("/questions/") ? (section ?? "").split("·").map(termsOf) : [];
-    return texts.map(({ text, wordings }) => ({
-      url: anchor === undefined ? url : `${url}#${anchor.id}`,
-      section,
+    const passages = parts.map((part): Passage => {
+      const { text, wordings } = splitWordings(part.replace(MARKS, ""));
+      const isHidden = part.includes(NOTE_MARK);
+      // The section goes on after a source note.
+      const anchor = isSourceNote(start) && !isHidden ? above : start;
+      const address = anchor === undefined ? url : `${url}#${anchor.id}`;
+      return {
+        url: isHidden ? withSourceNotes(address) : address,
+        section,
+        text,
+        terms: termsOf(text),
+        heading,
+        wordings,
+        defined: Array.from(part.matchAll(DEFINED), ([, term = ""]) => termsOf(fromIndexed(term))),
+        asked: anchor?.id === "troubleshooting" ? symptomsOf(text) : isErrorRow(anchor) ? messagesOf(text) : question,
+      };
+    });
+    return joinFragments(passages.filter(({ text }) => text !== ""));
+  });
+}
+
+const MARKS = new RegExp(`${NOTE_MARK} ?|[${TERM_START}${TERM_END}]`, "g");
+const DEFINED = new RegExp(`${TERM_START}(.*?)${TERM_END}`, "g");
+
+/** A passage with fewer words, such as a label or a number that a command prints, says nothing by itself. */
+const WORDS_MIN = 4;
+
+/** Joins each such fragment to the passage before it, or at the top of a section to the one after it. */
+function joinFragments(passages: readonly Passage[]): readonly Passage[] {
+  const isFragment = ({ terms, asked }: Passage): boolean =>
+    asked.length === 0 && terms.filter(({ text }) => /\D/.test(text)).length < WORDS_MIN;
+  const joined: Passage[] = [];
+  for (const passage of passages) {
+    const last = joined.at(-1);
+    if (last?.url !== passage.url || !(isFragment(last) || isFragment(passage))) {
+      joined.push(passage);
+      continue;
+    }
+    const text = `${last.text} ${passage.text}`;
+    joined[joined.length - 1] = {
+      ...last,
       text,
       terms: termsOf(text),
-      heading,
-      wordings,
-      asked: anchor?.id === "troubleshooting" ? symptomsOf(text) : isErrorRow(anchor) ? messagesOf(text) : question,
-    }));
-  });
+      asked: [...last.asked, ...passage.asked],
+      defined: [...last.defined, ...passage.defined],
+      wordings: [...last.wordings, ...passage.wordings],
+    };
+  }
+  return joined;
+}
+
+/** See `src/tools/site/link-claims.ts`. */
+function isSourceNote(anchor: Anchor | undefined): boolean {
+  return anchor?.element === "div" && anchor.id.startsWith("source-note-");
 }
 
 /** See `src/tools/site/error-rows.ts`. */
@@ -100,6 +154,25 @@ export function scoreOf({ url, terms, heading, asked, wordings }: Passage, query
     Math.max(inText + fit, ...worded.map((score) => score + inText / 3)) * (url.includes("#lab-") ? LAB_WEIGHT : 1)
   );
 }
+
+/**
+ * The passage of a chapter that introduces a term: the one that defines it, or else the first that names it, preferably
+ * under a heading that does so too. A status that is only a symptom, such as CrashLoopBackOff, is left to its row.
+ */
+export function introductionOf(name: readonly SearchTerm[], passages: readonly Passage[]): Passage | undefined {
+  const isName = (terms: readonly SearchTerm[]): boolean => phraseOf(terms) === phraseOf(name);
+  const hasName = (terms: readonly SearchTerm[]): boolean => phraseOf(terms).includes(phraseOf(name));
+  const prose = passages.filter(({ url, terms }) => hasName(terms) && !NOT_PROSE.test(url));
+  return (
+    prose.find(({ defined }) => defined.some(isName)) ??
+    prose.find(({ heading }) => hasName(heading)) ??
+    prose.find(({ defined }) => defined.some(hasName)) ??
+    (passages.some(({ asked }) => asked.some(isName)) ? undefined : prose[0])
+  );
+}
+
+/** A source note, a lab or the end of a chapter. */
+const NOT_PROSE = /\?|#(?:lab-|troubleshooting$|summary$)/;
 
 /** Scores a short text, such as a title, which fits less the more of it the query lacks. */
 export function fitOf(terms: readonly SearchTerm[], query: Query): number {

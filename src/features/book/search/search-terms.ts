@@ -83,9 +83,13 @@ export function genericStemsOf(query: string): ReadonlySet<string> {
 
 /** The book's words for those of the query. */
 export function synonymsIn(terms: readonly SearchTerm[], synonyms: Synonyms): readonly (readonly SearchTerm[])[] {
-  const phraseOf = (some: readonly SearchTerm[]): string => ` ${some.map(({ stem }) => stem).join(" ")} `;
   const query = phraseOf(terms);
   return synonyms.filter(([other]) => query.includes(phraseOf(termsOf(other)))).map(([, used]) => termsOf(used));
+}
+
+/** The stems as one text, in which another phrase can be looked for. */
+export function phraseOf(terms: readonly SearchTerm[]): string {
+  return ` ${terms.map(({ stem }) => stem).join(" ")} `;
 }
 
 function stemOf(word: string): string {
