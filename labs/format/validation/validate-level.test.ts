@@ -51,7 +51,7 @@ test.each([
   [undefined, LEARNED, "needs the field level in lab.yaml"],
   [CONTROL, LEARNED, "needs an entry for size"],
   [CONTROL, "level: { learned: Yes., controls: { typo: Size } }", "typo"],
-  ["example: \"a # <<why>>\"", LEARNED, "needs an entry for why"],
+  ['example: "a # <<why>>"', LEARNED, "needs an entry for why"],
 ])("the level %j is refused with the texts %j", (fields, words, message) => {
   const problem = { file: "text/en.yaml", message: expect.stringContaining(message) };
   expect(compile(FILES, fields, words)).toMatchObject({ problem });

@@ -15,7 +15,8 @@ export const WORDING_END = "¦";
 /** Marks a passage that shows some of its text only with the source notes. */
 export const NOTE_MARK = "§";
 /** Are around a glossary term where a chapter defines it. */
-export const [TERM_START, TERM_END] = ["⟦", "⟧"] as const;
+export const TERM_START = "⟦";
+export const TERM_END = "⟧";
 
 export function pairsOf(run: string): readonly string[] {
   return Array.from(run).flatMap((character, index, all) => (index === 0 ? [] : [all[index - 1] + character]));
