@@ -78,7 +78,8 @@ test("an assignment has the same lock file and verdicts, whichever language writ
   expect(files.length).toBeGreaterThan(4);
   expect(files.filter((name) => !HAN.test(read(`class/张三/${name}`).split("\n")[0]))).toEqual([]);
 
-  const grade = "grade class --class --locked class/en/workbook.lock.json --threads 1 --reporter pretty";
+  await english(`start ${entries} --assignment teachers-copy`);
+  const grade = "grade class --class --locked teachers-copy/workbook.lock.json --threads 1 --reporter pretty";
   await english(`${grade} --reporter json=en.json`);
   const table = await chinese(`${grade} --reporter json=zh.json --lang zh`);
   expect([table.code, table.error]).toEqual([1, ""]);

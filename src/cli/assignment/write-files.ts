@@ -1,7 +1,8 @@
+import { randomUUID } from "node:crypto";
 import { lstatSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { utf8 } from "@workbook/engine";
-import { removePath } from "../../disk/files.mjs";
+import { DRAFT_PREFIX, removePath, renamePath } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { cliText } from "../text.ts";
@@ -25,6 +26,35 @@ export function writeNewFiles(path: string, files: Files): void {
   } catch (error) {
     for (const made of created) removePath(made);
     throw error;
+  }
+}
+
+export interface Replacement {
+  readonly directory: string;
+  /** The files and directories below it that are replaced. One that has nothing among `files` is removed. */
+  readonly paths: readonly string[];
+  readonly files: Files;
+}
+
+/**
+ * Writes the new files into a draft directory, calls `writeRest` for a file that must change with them, and only then moves them into
+ * place. A full disk therefore changes nothing.
+ */
+export function replacePaths({ directory, paths, files }: Replacement, writeRest: () => void): void {
+  const draft = join(directory, DRAFT_PREFIX + randomUUID());
+  try {
+    writeNewFiles(draft, files);
+    writeRest();
+    for (const name of new Set(paths)) {
+      const [source, target] = [join(draft, name), join(directory, name)];
+      withWriteError(target, () => {
+        mkdirSync(dirname(target), { recursive: true });
+        removePath(target);
+        if (exists(source)) renamePath(source, target);
+      });
+    }
+  } finally {
+    removePath(draft);
   }
 }
 

@@ -1,10 +1,9 @@
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { isDeepStrictEqual, parseArgs } from "node:util";
-import { removeFile, removePath } from "../../disk/files.mjs";
 import { type Exercise, exerciseNamed, matchesPin } from "../assignment/exercise.ts";
 import { sumOfPoints } from "../assignment/weights.ts";
-import { writeNewFiles } from "../assignment/write-files.ts";
+import { type Replacement, replacePaths } from "../assignment/write-files.ts";
 import { keyPathsOf } from "../custom-labs/key-paths.ts";
 import { publicFiles } from "../custom-labs/lab-directory.ts";
 import {
@@ -23,6 +22,8 @@ import { describeUpdate } from "../lock/report.ts";
 import { writeWhole } from "../output/write-whole.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
+
+const LAB_PARTS: readonly string[] = ["lab.yaml", "task.md", "text", "start", "checkpoint"];
 
 /** `workbook lock [FILE]`: pins the installed version of each lab that the lock file lists, and records which version was handed out. */
 export function lock(args: readonly string[], terminal: Terminal): number {
@@ -45,11 +46,12 @@ export function lock(args: readonly string[], terminal: Terminal): number {
   );
   const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
   const next = withKeyPaths(withHandouts(previous, changed), dirname(file));
-  if (changed.length > 0 || !isDeepStrictEqual(next.keys, previous.keys)) writeWhole(file, lockText(labs, next));
   const reworded = ids.filter(
     (id) => !changed.some((lab) => lab.id === id) && hasOutdatedCopy(dirname(file), id, next),
   );
-  replaceAssignedLabs(dirname(file), ids, next);
+  replacePaths(updateOfCopies(dirname(file), ids, next), () => {
+    if (changed.length > 0 || !isDeepStrictEqual(next.keys, previous.keys)) writeWhole(file, lockText(labs, next));
+  });
   const lines = changed.flatMap((installed) => {
     const handout = handoutWithHash(installed.id, next.handedOut?.[installed.id]);
     return describeUpdate({ installed, handout, customPoints: customPoints.get(installed.id) });
@@ -103,22 +105,24 @@ function hasOutdatedCopy(assignment: string, id: string, policy: Policy): boolea
   });
 }
 
-/** Updates the assignment's copy of each custom lab that was loaded from elsewhere. */
-function replaceAssignedLabs(assignment: string, ids: readonly string[], policy: Policy): void {
-  const copies = join(assignment, ASSIGNED_LABS);
+/** The update of the assignment's copy of each custom lab or quiz that was loaded from elsewhere. */
+function updateOfCopies(assignment: string, ids: readonly string[], policy: Policy): Replacement {
+  const directory = join(assignment, ASSIGNED_LABS);
+  const isElsewhere = (path: string, name: string): boolean =>
+    !existsSync(join(directory, name)) || realpathSync(join(directory, name)) !== realpathSync(path);
   // A project's repository also has the stages after the pinned one.
-  const later = customLabs().filter(({ lab, source }) => lab.stage && existsSync(join(copies, source.name)));
-  for (const custom of withEarlierStages([...ids, ...later.map(({ lab }) => lab.id)])) {
-    const copy = join(copies, custom.source.name);
-    if (existsSync(copy) && realpathSync(copy) === realpathSync(custom.path)) continue;
-    for (const name of ["lab.yaml", "task.md", "text", "start", "checkpoint"]) removePath(join(copy, name));
-    writeNewFiles(copies, publicFiles(custom));
-  }
-  for (const { path, quiz } of customQuizzes().filter(({ quiz }) => ids.includes(quiz.chapter))) {
-    const copy = join(copies, basename(path));
-    if (existsSync(copy) && realpathSync(copy) === realpathSync(path)) continue;
-    const files = assignedLabFiles([quiz.chapter], policy);
-    for (const name of Object.keys(files)) removeFile(join(assignment, name));
-    writeNewFiles(assignment, files);
-  }
+  const later = customLabs().filter(({ lab, source }) => lab.stage && existsSync(join(directory, source.name)));
+  const labs = withEarlierStages([...ids, ...later.map(({ lab }) => lab.id)]).filter(({ path, source }) =>
+    isElsewhere(path, source.name),
+  );
+  const quizFiles = customQuizzes()
+    .filter(({ path, quiz }) => ids.includes(quiz.chapter) && isElsewhere(path, basename(path)))
+    .flatMap(({ quiz }) => Object.entries(assignedLabFiles([quiz.chapter], policy)))
+    .map(([name, text]) => [relative(ASSIGNED_LABS, name), text] as const);
+  const labParts = labs.flatMap(({ source }) => LAB_PARTS.map((part) => join(source.name, part)));
+  return {
+    directory,
+    paths: [...labParts, ...quizFiles.map(([name]) => name)],
+    files: Object.fromEntries([...labs.flatMap((custom) => Object.entries(publicFiles(custom))), ...quizFiles]),
+  };
 }

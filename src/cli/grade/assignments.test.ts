@@ -1,4 +1,6 @@
 // Which lock file grades which work.
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
 import { zipSync } from "fflate";
 import { expect, test, vi } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
@@ -77,7 +79,36 @@ test("a class is graded by the lock file beside its learners", async () => {
   const { grade, copy } = await halfDone();
   copy("week", "class/ada");
   copy("week/workbook.lock.json", "class/workbook.lock.json");
-  expect((await grade("class --class")).learners).toMatchObject([{ points: 2, maxPoints: 10 }]);
+  for (const args of ["class --class", "class --class --locked class/workbook.lock.json"])
+    expect((await grade(args)).learners).toMatchObject([{ points: 2, maxPoints: 10 }]);
+});
+
+test.each([
+  ["class --class", "class/ada/", "class/ada/"],
+  ["class", "class/ada/week/", "class/ada/week/"],
+  ["class/ada class/ben", "class/ada/", "class/ada/"],
+  ["class --class --shard 2/2", "class/ada/", "class/ada/"],
+  ["class --class", "class/ada_1_assignsubmission_file/", "class/ada_1_assignsubmission_file/"],
+  ["class --class", "class/ada_1_2_", "class/ada_1_2_"],
+  ["class --class", "class/ada/", "link/ada/"],
+  ["link --class", "class/ada/", "class/ada/"],
+])("%s refuses the lock file of the learner %s, named as %s", async (args, prefix, named) => {
+  const { home, grade, copy } = await halfDone();
+  copy("whole", "class/ben");
+  copy("week/workbook.lock.json", `${prefix}workbook.lock.json`);
+  symlinkSync(join(home, "class"), join(home, "link"), "junction");
+  expect(await grade(`${args} --locked ${named}workbook.lock.json`)).toMatchObject({
+    code: 2,
+    error: expect.stringMatching(/work of ada.*your own copy/),
+  });
+});
+
+test("a hand-out in the class's directory is the teacher's if the roster does not list it", async () => {
+  const { grade, copy, write } = await halfDone();
+  copy("week", "ada");
+  write("roster.csv", "directory\nada\n");
+  const { learners } = await grade(". --roster roster.csv --locked week/workbook.lock.json");
+  expect(learners).toMatchObject([{ name: "ada", points: 2, maxPoints: 10 }]);
 });
 
 test("the grade of a series' download names the levels that it lacks, also in the job summary", async () => {

@@ -4,6 +4,7 @@ import type { Postmortem } from "@workbook/labs";
 import { weightsFrom } from "../assignment/weights.ts";
 import { loadKeys, useCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { translation } from "../language.ts";
+import { refuseLearnersLock } from "../lock/learners-lock.ts";
 import { describeLoweredScores } from "../lock/lowered-scores.ts";
 import { shellWord } from "../output/printable.ts";
 import { withScorecard } from "../project/assigned-stage.ts";
@@ -44,6 +45,7 @@ export async function gradeAssignment(options: Assignment, terminal: Terminal): 
   useCustomLabs([options.customLabs]);
   const cohort = cohortOf(options, terminal);
   const { isClass } = cohort;
+  if (lockFile !== undefined && isClass) refuseLearnersLock(lockFile.path, cohort.learners, terminal);
   const isOutside = isOutsideOfAssignment(options, terminal);
   // A hand-out is graded as its learner would see it, even on the teacher's machine.
   if (lockFile !== undefined && (isClass || isOutside)) loadKeys(lockFile.path, lockFile.lock, terminal);

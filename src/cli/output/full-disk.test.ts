@@ -1,5 +1,5 @@
 // Every write is whole or absent, and a command that was interrupted can be run again.
-import { globSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
@@ -61,4 +61,30 @@ test("an earlier report, a lock file and a script stay whole", async () => {
   disk.writesLeft = 0;
   expect(() => appendLines(join(home, "commands.sh"), ["kubectl delete pod web --force"])).toThrow("no space");
   expect(filesIn(home)).toEqual(before);
+});
+
+test("`lock` updates the copies of a teacher's own work together with the lock file, or not at all", async () => {
+  const home = directoryWith({
+    "labs/basics/quiz.yaml": "word: { kind: text, right: [old] }\n",
+    "labs/basics/text/en.yaml":
+      "title: Basics\nquiz:\n  word: { stem: Name it., explanations: { right: Yes., wrong: No. } }\n",
+  });
+  for (const line of ["new labs/mine", "start custom/mine custom/basics --labs labs --assignment week"])
+    expect(await runWithRoomFor(Infinity, home, line)).toMatchObject({ code: 0 });
+  writeFileSync(join(home, "labs/basics/quiz.yaml"), "word: { kind: text, right: [new] }\n");
+  writeFileSync(join(home, "labs/mine/task.md"), "# Another task\n\nDo it.\n");
+  writeFileSync(join(home, "week/.labs/mine/start/stale.yaml"), "");
+  const copies = () => filesIn(join(home, "week/.labs"));
+  const state = () => [filesIn(home), copies(), readdirSync(join(home, "week/.labs"))];
+  const before = state();
+  const update = (writes: number) => runWithRoomFor(writes, home, "lock week/workbook.lock.json --labs labs");
+  // There is one write for each copy but the stale one, and one for the lock file.
+  const writes = Object.keys(copies()).length;
+  for (let room = 0; room < writes; room++) {
+    expect(await update(room)).toMatchObject(NO_SPACE);
+    expect(state()).toEqual(before);
+  }
+  expect(await update(writes)).toMatchObject({ code: 0 });
+  expect(copies()[join("mine", "task.md")]).toBe("# Another task\n\nDo it.\n");
+  expect(Object.keys(copies())).toHaveLength(writes - 1);
 });

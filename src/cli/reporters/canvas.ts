@@ -7,7 +7,7 @@ import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
-import { type ImportOptions, maximumIn, requiredPoints, scoresOf } from "./lms-scores.ts";
+import { type ImportFile, type ImportOptions, maximumIn, requiredPoints, scoresOf } from "./lms-scores.ts";
 
 /** Canvas takes every column after `Section` as an assignment. Only some accounts accept `LastName,FirstName` in place of `Student`. */
 const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
@@ -16,7 +16,7 @@ const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
 const ASSIGNMENT = /^(.*) \((\d+)\)$/;
 
 /** Checks the roster before any work is graded, and returns the reporter. */
-export function canvas(options: ImportOptions, terminal: Terminal): (document: GradeDocument) => string {
+export function canvas(options: ImportOptions, terminal: Terminal): (document: GradeDocument) => ImportFile {
   const { roster, assignment } = options;
   if (roster?.system !== "canvas") throw new InvalidInput(cliText.needsCanvasRoster());
   const existing = assignmentColumn(roster, options);
@@ -27,7 +27,7 @@ export function canvas(options: ImportOptions, terminal: Terminal): (document: G
   const maximum = maximumIn(pointsPossible?.cells.get(column), { file, line: pointsPossible?.line });
   return (document) => {
     const scores = scoresOf(document, roster, { ...options, heading: column, maximum }, terminal);
-    return csvText([
+    const text = csvText([
       ["Student", "ID", ...COPIED, heading],
       ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? requiredPoints(document) ?? ""],
       ...scores.map(({ row, score }) => [
@@ -37,6 +37,7 @@ export function canvas(options: ImportOptions, terminal: Terminal): (document: G
         score,
       ]),
     ]);
+    return { text, column: heading, rows: scores.length };
   };
 }
 

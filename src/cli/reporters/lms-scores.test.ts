@@ -67,7 +67,7 @@ test.each(["canvas", "moodle"] as const)("%s gets only graded work, and loses no
   const reasons = [...error.matchAll(/no row for (\w+).*?: (.*)/g)].map(([, name, reason]) => [name, reason]);
   expect(Object.fromEntries(reasons)).toEqual({
     raised: expect.stringMatching(/earns 5.*grade 9.*--lower-grades/),
-    typo: expect.stringMatching(/not read.*workbook.yaml/),
+    typo: expect.stringMatching(/not read.*workbook.yaml.*grade again/),
     packed: expect.stringMatching(/not read.*work.tar.gz/),
     twice: expect.stringContaining("not read"),
     absent: expect.stringContaining("--zero-missing"),
@@ -75,6 +75,14 @@ test.each(["canvas", "moodle"] as const)("%s gets only graded work, and loses no
     letter: expect.stringContaining("no number"),
     excused: expect.stringContaining("excused"),
   });
+});
+
+test.each([
+  ["canvas", "Week (7)"],
+  ["moodle", "Grade"],
+] as const)("the file for %s is summed up in one line", async (system, column) => {
+  const { error } = await (await classOf(system))(`${LOCKED} --output import.csv`);
+  expect(error).toContain(`workbook: wrote import.csv, with the column "${column}" and a row for 5 of 13 learners\n`);
 });
 
 test("zeros and lower grades each need their option, and unread work gets neither", async () => {

@@ -26,6 +26,15 @@ export interface ImportOptions extends LmsOptions {
   readonly assignment: string;
 }
 
+/** The file that Canvas or Moodle imports. */
+export interface ImportFile {
+  readonly text: string;
+  /** The heading of the grades. */
+  readonly column: string;
+  /** How many learners have a row. */
+  readonly rows: number;
+}
+
 /** The roster's column for this assignment. */
 interface GradeColumn extends Pick<LmsOptions, "zeroesMissing" | "lowersGrades"> {
   /** In lower case. */

@@ -6,7 +6,7 @@ import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
 import { feedbackByLearner } from "./feedback.ts";
-import { type ImportOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+import { type ImportFile, type ImportOptions, maximumIn, scoresOf } from "./lms-scores.ts";
 import { withFeedback } from "./moodle-comment.ts";
 
 /** Moodle requires all but the name. Without a column for feedback, it keeps the teacher's comments. */
@@ -16,7 +16,7 @@ const HEADINGS = ["Identifier", "Full name", "Grade", "Last modified (grade)"];
 const COMMENTS = "Feedback comments";
 
 /** Checks the roster before any work is graded, and returns the reporter. */
-export function moodle(options: ImportOptions, terminal: Terminal): (document: GradeDocument) => string {
+export function moodle(options: ImportOptions, terminal: Terminal): (document: GradeDocument) => ImportFile {
   const { roster, hasComments } = options;
   if (roster?.system !== "moodle") throw new InvalidInput(cliText.needsMoodleRoster());
   if (hasComments && !hasMoodleColumn(roster, COMMENTS.toLowerCase()))
@@ -28,9 +28,10 @@ export function moodle(options: ImportOptions, terminal: Terminal): (document: G
   const maximum = maximumIn(first?.cells.get("maximum grade"), { file, line: first?.line });
   return (document) => {
     const feedback = hasComments ? feedbackByLearner(document) : undefined;
-    return csvText([
+    const scores = scoresOf(document, roster, { ...options, heading: "grade", maximum }, terminal);
+    const text = csvText([
       hasComments ? [...HEADINGS, COMMENTS] : HEADINGS,
-      ...scoresOf(document, roster, { ...options, heading: "grade", maximum }, terminal).map(({ row, score }) => [
+      ...scores.map(({ row, score }) => [
         row.cells.get("identifier") ?? "",
         row.person,
         score,
@@ -41,5 +42,6 @@ export function moodle(options: ImportOptions, terminal: Terminal): (document: G
           : [withFeedback(row.cells.get(COMMENTS.toLowerCase()) ?? "", feedback.get(row.name) ?? "")]),
       ]),
     ]);
+    return { text, column: "Grade", rows: scores.length };
   };
 }

@@ -3,6 +3,7 @@ import { resultsBySeries, subtotalOf } from "../grade/subtotals.ts";
 import { InvalidInput } from "../invalid.ts";
 import { forPrograms } from "../language.ts";
 import { outputFile, refuseOverwriting } from "../output/output-file.ts";
+import { printable } from "../output/printable.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { canvas } from "./canvas.ts";
@@ -13,7 +14,7 @@ import { markdown } from "./markdown.ts";
 import { github } from "./github.ts";
 import { json } from "./json.ts";
 import { junit } from "./junit.ts";
-import type { ImportOptions, LmsOptions } from "./lms-scores.ts";
+import type { ImportFile, ImportOptions, LmsOptions } from "./lms-scores.ts";
 import { moodle } from "./moodle.ts";
 import { type NamedReporter, namedReporters } from "./named-reporters.ts";
 import { pretty } from "./pretty.ts";
@@ -78,18 +79,34 @@ export function reportsOf(
   refuseOverwriting(files, lms.roster === undefined ? [] : [lms.roster.file], terminal);
   return named.map(({ name, file }) => {
     if (name === FEEDBACK) return { isForPrograms: false, write: feedbackFiles(file, terminal) };
+    const gradebook = gradebooks.get(name);
+    if (gradebook !== undefined) return importReport(gradebook(importOptionsOf(lms), terminal), { name, file }, terminal);
     const reporter: Reporter | undefined = Object.hasOwn(reporters, name)
       ? ((hasSubtotals ? withSubtotals.get(name) : undefined) ?? reporters[name])
-      : gradebooks.get(name)?.(importOptionsOf(lms), terminal);
+      : undefined;
     const known = joinList([...Object.keys(reporters), ...gradebooks.keys(), FEEDBACK]);
     if (reporter === undefined) throw new InvalidInput(cliText.unknownReporter({ name, known }));
-    const isForPrograms = !FOR_PEOPLE.has(name) && !gradebooks.has(name);
+    const isForPrograms = !FOR_PEOPLE.has(name);
     const render: Reporter = isForPrograms
       ? (document, ...rest) => forPrograms(terminal, () => reporter(withoutLessons(document), ...rest))
       : reporter;
-    const write = writerOf(render, { name, file }, terminal);
-    return { isForPrograms, showsPictures: name === "markdown", isImported: gradebooks.has(name), write };
+    const program = programInvocation(terminal);
+    const writeText = writerOf({ name, file }, terminal);
+    const write: Report["write"] = (document, options) => writeText(render(document, program, options));
+    return { isForPrograms, showsPictures: name === "markdown", write };
   });
+}
+
+function importReport(render: (document: GradeDocument) => ImportFile, named: NamedReporter, terminal: Terminal): Report {
+  const { file } = named;
+  const writeText = writerOf(named, terminal);
+  const write = (document: GradeDocument): void => {
+    const { text, column, rows } = render(document);
+    writeText(text);
+    const count = document.learners?.length ?? 0;
+    if (file !== undefined) terminal.error(`${printable(cliText.wroteImport({ file, column, rows, count }))}\n`);
+  };
+  return { isForPrograms: false, isImported: true, write };
 }
 
 function importOptionsOf({ assignment, ...options }: LmsOptions): ImportOptions {
@@ -111,12 +128,10 @@ function listSubtotals({ labs }: GradeDocument): readonly object[] {
   );
 }
 
-function writerOf(reporter: Reporter, { name, file }: NamedReporter, terminal: Terminal): Report["write"] {
-  const program = programInvocation(terminal);
-  if (file === undefined) return (document, options) => terminal.out(reporter(document, program, options));
+function writerOf({ name, file }: NamedReporter, terminal: Terminal): (text: string) => void {
+  if (file === undefined) return (text) => terminal.out(text);
   const write = outputFile(file, terminal, name === "github-output" ? GITHUB_OUTPUT : undefined);
-  return (document, options) => {
-    const text = reporter(document, program, options);
+  return (text) => {
     try {
       write(text);
     } catch (error) {
