@@ -24,7 +24,7 @@ const contentTests: Plugin = {
   name: "content-tests",
   enforce: "pre",
   load(file) {
-    const [, lab] = /\/labs\/(?:chapters|retired)\/(.+)\/verdicts\.txt$/.exec(file) ?? [];
+    const [, lab] = /\/labs\/chapters\/(.+)\/verdicts\.txt$/.exec(file) ?? [];
     const [, chapter] = /\/docs\/book\/(.+)\.mdx$/.exec(file) ?? [];
     if (lab !== undefined) return `import { testLab } from "/test/labs/test-lab.ts"; testLab("${lab}");`;
     return chapter && `import { testChapter } from "/test/book/test-chapter.ts"; testChapter("${chapter}");`;

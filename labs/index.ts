@@ -3,11 +3,9 @@
 // The book's content, and finding an exercise by its id.
 export { chapters, experiments, labs, misconceptions, quizzes } from "./catalog/contents.ts";
 export { chapterOf, quizOfChapter } from "./chapters/index.ts";
-export { CIDR_PLAN } from "./retired/ip-classes/cidr-plan/requirements.ts";
 export type { Chapter } from "./model/chapter.ts";
 export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
-export { releasedLevelsOf } from "./catalog/released-series.ts";
-export { directoryOf, isRetired, replacementOf } from "./catalog/retired.ts";
+export { isRetired, replacementOf, RETIRED_IDS } from "./catalog/retired.ts";
 
 // Labs, answers and reports.
 export { isNotSure, normalizedAnswers } from "./model/typed-answer.ts";

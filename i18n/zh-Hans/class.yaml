@@ -13,8 +13,8 @@ work-in-the-book:
 
     本书自带的实验也可以在浏览器中完成，在列出全部实验的页面上按标题即可找到。做完后打开“**⋯**”菜单，选择“**下载我的作答**”，再提交得到的 zip 文件。闯关系列的关卡可以用“**下载所有关卡的作答**”存成一个文件。故障演练和试卷需要使用 `workbook` 命令。
 check-your-work:
-  source: sae8yj
-  linted: 2fqedu
+  source: d806z0
+  linted: 4yhlk2
   text: |-
     ## 检查答案
 
@@ -22,7 +22,7 @@ check-your-work:
 
     [[1]]
 
-    下面列出的实验和测验都计分，选做的除外。缺交的记零分；同一个实验有两份不同的答案会报错，所以之前的尝试要存放到别处。如果 `workbook.lock.json` 中有 `seedPerLearner`，还要加上 `--learner NAME`，名字用你在班级名单上的姓名或登录名。交作业时要交整个目录，包括每个 `workbook.yaml`。如果本目录是 GitHub 或 GitLab 上的仓库，附带的工作流会在每次推送时运行同样的命令。
+    下面列出的实验和测验都计分。缺交的记零分；同一个实验有两份不同的答案会报错，所以之前的尝试要存放到别处。如果 `workbook.lock.json` 中有 `seedPerLearner`，还要加上 `--learner NAME`，名字用你在班级名单上的姓名或登录名。交作业时要交整个目录，包括每个 `workbook.yaml`。如果本目录是 GitHub 或 GitLab 上的仓库，附带的工作流会在每次推送时运行同样的命令。
 
     | 退出码 | 含义 |
     | --- | --- |

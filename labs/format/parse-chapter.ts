@@ -1,5 +1,4 @@
 // Reads the directory of a built-in chapter, with its labs. This is the entry point `@workbook/labs/format`, which needs no other chapter.
-import { directoryOf } from "../catalog/retired.ts";
 import type { Submission } from "../model/lab.ts";
 import type { LabView } from "../model/lab-view.ts";
 import { carriedInto } from "../model/project.ts";
@@ -180,5 +179,5 @@ function readYaml<Value>(
 }
 
 export function errorOf(directory: string, { file, line, column, message }: LabProblem): SyntaxError {
-  return new SyntaxError(`${directoryOf(directory)}/${file}:${line}:${column}: ${message}`);
+  return new SyntaxError(`labs/chapters/${directory}/${file}:${line}:${column}: ${message}`);
 }

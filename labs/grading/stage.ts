@@ -14,7 +14,6 @@ import {
   type World,
   writeFile,
 } from "@workbook/engine";
-import { predatesPodLimit } from "../catalog/retired.ts";
 import type { Lab, ExecutedCommand, Submission } from "../model/lab.ts";
 import { handInFor } from "../model/project.ts";
 import { HOME } from "../scenario/environment.ts";
@@ -101,7 +100,7 @@ export function bootLab(lab: Lab, seed: number = lab.seed, cluster: Topology = l
   // A teacher's lab, a drill and a playground may be meant to be large.
   const isSmall = lab.checks.length > 0 && lab.simulatedOnly !== "custom" && !lab.id.startsWith("drill/");
   const workloadPodsMax = WORKLOAD_PODS_MAX[lab.level === undefined ? "lab" : "level"];
-  const limited = isSmall && !predatesPodLimit(lab.id, lab.level?.series) ? { workloadPodsMax, ...cluster } : cluster;
+  const limited = isSmall ? { workloadPodsMax, ...cluster } : cluster;
   return boot(lab.omitsProbeLogs === true ? { ...limited, omitsProbeLogs: true } : limited, { seed });
 }
 

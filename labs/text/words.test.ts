@@ -115,11 +115,11 @@ test("a phrase is formatted with its own facts, a list with commas, and a phrase
 
 test("every phrase in the code has a text, for its own lab or for all", () => {
   const root = new URL("..", import.meta.url);
-  const files = globSync("{checks,authoring,format,grading,chapters,retired}/**/*.ts", { cwd: root }).filter(
+  const files = globSync("{checks,authoring,format,grading,chapters}/**/*.ts", { cwd: root }).filter(
     (file) => !file.endsWith(".test.ts"),
   );
   const missing = files.flatMap((file) => {
-    const directory = file.replaceAll("\\", "/").replace(/^(?:chapters|retired)\/|[^/]*$/g, "");
+    const directory = file.replaceAll("\\", "/").replace(/^chapters\/|[^/]*$/g, "");
     const below = labs.filter(({ id }) => `${id}/`.startsWith(directory));
     const known = [shared.phrases, ...below.map(({ id }) => words.labs[id]?.phrases ?? {})].flatMap(Object.keys);
     const used = [...readFileSync(new URL(file, root), "utf8").matchAll(/\bphrase\(\s*"([^"]+)"/g)];

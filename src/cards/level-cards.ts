@@ -1,12 +1,10 @@
-import { exampleOf, isRetired, type Lab, type Level, type Words } from "@workbook/labs";
+import { exampleOf, type Lab, type Level, type Words } from "@workbook/labs";
 import type { BenchCard } from "../runtime/protocol/card.ts";
 
 export function levelCardOf({ id, level }: Lab, others: readonly Lab[], words: Words): Pick<BenchCard, "level"> {
   if (level === undefined) return {};
   const members = others.filter((other) => other.level?.series === level.series);
-  const retired = members.map((member) => member.id).filter(isRetired);
   const levels = members
-    .filter((member) => !isRetired(member.id))
     .toSorted((one, other) => (one.level?.number ?? 0) - (other.level?.number ?? 0))
     .map((other) => ({
       id: other.id,
@@ -15,7 +13,7 @@ export function levelCardOf({ id, level }: Lab, others: readonly Lab[], words: W
       isFinale: other.level?.finale === true,
     }));
   const example = exampleOf(level, words.labs[id]?.level);
-  return { level: { ...level, ...(example && { example }), levels, ...(retired.length > 0 && { retired }) } };
+  return { level: { ...level, ...(example && { example }), levels } };
 }
 
 /** Where the book explains a level, as `PAGE#ANCHOR`. */

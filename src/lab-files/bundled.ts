@@ -13,7 +13,6 @@ import {
   chapterText,
   COMPILER,
   QUESTIONS,
-  RETIRED,
   ROOT,
   textIds,
 } from "./chapters.ts";
@@ -175,13 +174,6 @@ export function inputs(): readonly string[] {
   const below = (directory: string): readonly string[] =>
     readdirSync(directory, { recursive: true, encoding: "utf8" }).map((name) => join(directory, name));
   const translations = ["i18n", "src/translations", "static/class"].map((path) => join(ROOT, path));
-  const directories = [
-    CHAPTERS,
-    RETIRED,
-    BOOK,
-    QUESTIONS,
-    ...COMPILER,
-    ...DATA_DIRECTORIES.map(pathOfData).filter(existsSync),
-  ];
+  const directories = [CHAPTERS, BOOK, QUESTIONS, ...COMPILER, ...DATA_DIRECTORIES.map(pathOfData).filter(existsSync)];
   return [...directories, ...translations].flatMap((directory) => [directory, ...below(directory)]);
 }

@@ -9,7 +9,6 @@ import { interviewTextsIn } from "./interview.ts";
 
 export const ROOT: string = join(import.meta.dirname, "../..");
 export const CHAPTERS: string = join(ROOT, "labs/chapters");
-export const RETIRED: string = join(ROOT, "labs/retired");
 export const BOOK: string = join(ROOT, "docs/book");
 export const QUESTIONS: string = join(ROOT, "docs/questions");
 const CACHE = join(ROOT, ".cache/labs");
@@ -47,7 +46,7 @@ export function textIds(id: string): Readonly<Record<"labs" | "misconceptions", 
 }
 
 export function casesText(lab: string): string | undefined {
-  const file = join(ROOT, pathOf(`${lab}/cases.yaml`));
+  const file = join(CHAPTERS, lab, "cases.yaml");
   return existsSync(file) ? readFileSync(file, "utf8") : undefined;
 }
 
@@ -67,7 +66,7 @@ export function chapterFiles(id: string): ChapterFiles {
     definition: { ...definition, labs },
     experiments: existsSync(experiments) ? experiments : undefined,
     checks: labs
-      .map((lab) => [lab.id, join(ROOT, pathOf(`${lab.id}/checks.ts`))] as const)
+      .map((lab) => [lab.id, join(CHAPTERS, lab.id, "checks.ts")] as const)
       .filter(([, file]) => existsSync(file)),
   };
 }
@@ -127,31 +126,16 @@ export function chapterTextFrom(id: string, files: Readonly<Record<string, strin
   return parseChapter(id, files).text;
 }
 
-/** Where `CHAPTER/FILE` or `CHAPTER/LAB/FILE` is, relative to the repository. */
-export function pathOf(file: string): string {
-  return `labs/${existsSync(join(RETIRED, file)) ? "retired" : "chapters"}/${file}`;
-}
-
-/** A chapter is compiled together with its retired labs, which inherit its views and refer to its misconceptions. */
 function sourcesOf(id: string): readonly string[] {
-  return [join(CHAPTERS, id), join(RETIRED, id)]
-    .filter((directory) => existsSync(directory))
-    .flatMap((directory) => filesBelow(directory))
-    .filter((file) => !/(?:^|\/)(?:cases\.yaml|verdicts\.txt)$/.test(file))
-    .toSorted();
+  return filesBelow(join(CHAPTERS, id)).filter((file) => !/(?:^|\/)(?:cases\.yaml|verdicts\.txt)$/.test(file));
 }
 
 export function chapterStamp(id: string): string {
-  return stampOf(
-    ROOT,
-    sourcesOf(id).map((file) => pathOf(`${id}/${file}`)),
-  );
+  return stampOf(join(CHAPTERS, id), sourcesOf(id));
 }
 
 export function readChapter(id: string): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    sourcesOf(id).map((file) => [file, readFileSync(join(ROOT, pathOf(`${id}/${file}`)), "utf8")]),
-  );
+  return Object.fromEntries(sourcesOf(id).map((file) => [file, readFileSync(join(CHAPTERS, id, file), "utf8")]));
 }
 
 /** The value that was stored under this name, unless the stamp of its inputs or the compiler has changed. */

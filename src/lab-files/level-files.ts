@@ -15,7 +15,6 @@ export function readLevels(series: string): readonly (Level & { readonly id: str
     .toSorted((one, other) => one.number - other.number);
 }
 
-/** A retired level is in another directory, and no longer counts as one. */
 function isLevel(id: string): boolean {
   return /^level:/m.test(readDefinition(id));
 }

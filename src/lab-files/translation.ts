@@ -9,7 +9,6 @@ import {
   chapterIds,
   chapterStamp,
   chapterTextFrom,
-  pathOf,
   questionPaths,
   readChapter,
   ROOT,
@@ -69,7 +68,7 @@ function chapterIn({ localize, notice }: Edition, id: string): ChapterText {
   const files = { ...english };
   const fallbacks: string[] = [];
   for (const file of Object.keys(files).filter((name) => sourceAt(`labs/chapters/${id}/${name}`) !== undefined)) {
-    const localized = localize(pathOf(`${id}/${file}`));
+    const localized = localize(`labs/chapters/${id}/${file}`);
     files[file] = localized.text.replace(`> ${notice}\n\n`, "");
     fallbacks.push(...localized.fallbacks);
   }

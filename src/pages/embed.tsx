@@ -7,6 +7,7 @@ import { Lab } from "../features/lab/lab.tsx";
 import { Series } from "../features/lab/series.tsx";
 import type { CourseExercises, ListedLab } from "../ui/contents/book.ts";
 import { offerLevels, seriesOf } from "../ui/contents/series.ts";
+import { lazyComponent } from "../ui/loading/lazy-component.tsx";
 import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
 import { FreePlayground } from "../features/playground/free-playground.tsx";
 import { useCustomLabs } from "../ui/loading/use-card.ts";
@@ -19,6 +20,10 @@ import { SITE_ROOT } from "../ui/site-root.ts";
 const SeriesEnding = lazy(async () => ({
   default: (await import("../features/quiz/interview/series-ending.tsx")).SeriesEnding,
 }));
+
+const EarlierWork = lazyComponent(
+  async () => (await import("../features/progress/earlier/earlier-work.tsx")).EarlierWork,
+);
 
 /** For an iframe: the lab in `?lab=ID`, the ending in `?series=ID`, or else the playground, without the site's navigation. */
 export default function EmbedPage(): ReactNode {
@@ -49,8 +54,8 @@ function Embedded(): ReactNode {
   // A frame with an opaque origin cannot start the worker that runs the cluster.
   if (window.origin === "null") return <Warning>{playgroundText.sandboxed()}</Warning>;
   if (isFreeCluster(id)) return <FreePlayground />;
-  const { labs, retired } = index as CourseExercises;
-  if (!id.startsWith("custom/")) return <TitledLab id={id} labs={[...labs, ...retired]} offered={labs} />;
+  const { labs } = index as CourseExercises;
+  if (!id.startsWith("custom/")) return <TitledLab id={id} labs={labs} />;
   return (
     <LoadBoundary>
       <Suspense>
@@ -68,14 +73,13 @@ function CustomLab({ id }: { readonly id: string }): ReactNode {
 interface TitledProps {
   readonly id: string;
   readonly labs: readonly Pick<ListedLab, "id" | "title" | "level">[];
-  readonly offered?: TitledProps["labs"];
 }
 
-/** A level brings its series along, and a finale or a retired level also has a box. */
-function TitledLab({ id, labs, offered = labs }: TitledProps): ReactNode {
+/** A level brings its series along, and a finale also has a box. */
+function TitledLab({ id, labs }: TitledProps): ReactNode {
   const lab = labs.find((candidate) => candidate.id === id);
-  if (lab === undefined) return <Warning>{playgroundText.unknownLab({ id })}</Warning>;
-  const levels = seriesOf(lab, offered);
+  if (lab === undefined) return <EarlierWork fallback={<Warning>{playgroundText.unknownLab({ id })}</Warning>} />;
+  const levels = seriesOf(lab, labs);
   const isLevel = levels.includes(lab);
   const hasBox = !isLevel || lab.level?.finale === true;
   return (

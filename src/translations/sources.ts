@@ -87,30 +87,23 @@ const SOURCES: readonly Source[] = [
 
 /** The source with this path, which is relative to the repository and has forward slashes. */
 export function sourceAt(path: string): Source | undefined {
-  const listed = asOffered(path);
-  const source = SOURCES.find((candidate) => patternOf(candidate.path).test(listed));
+  const source = SOURCES.find((candidate) => patternOf(candidate.path).test(path));
   if (source === undefined) return undefined;
-  const expand = (template = ""): string => listed.replace(patternOf(source.path), template);
+  const expand = (template = ""): string => path.replace(patternOf(source.path), template);
   return { ...source, path, group: expand(source.group), prefix: expand(source.prefix) };
 }
 
 /** Every source, with each lab's task directly before its other texts. */
 export function findSources(root: string): readonly Source[] {
-  const paths = new Set(SOURCES.flatMap(({ path }) => withRetired(root, path)));
+  const paths = new Set(SOURCES.flatMap(({ path }) => sortedPaths(root, path)));
   const sources = [...paths].flatMap((path) => sourceAt(path) ?? []);
   const directories = Map.groupBy(sources, ({ group, prefix }) => `${group} ${prefix}`);
   return [...directories.values()].flat();
 }
 
-/** A retired lab keeps its keys, and its place among the labs of its chapter. */
-function asOffered(path: string): string {
-  return path.replace(/^labs\/retired\//, "labs/chapters/");
-}
-
-function withRetired(root: string, pattern: string): readonly string[] {
-  const patterns = new Set([pattern, pattern.replace(/^labs\/chapters\//, "labs/retired/")]);
-  const key = (path: string): string => asOffered(path).replaceAll("/", " ");
-  return [...patterns].flatMap((one) => pathsMatching(root, one)).toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
+function sortedPaths(root: string, pattern: string): readonly string[] {
+  const key = (path: string): string => path.replaceAll("/", " ");
+  return pathsMatching(root, pattern).toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
 }
 
 function pathsMatching(root: string, pattern: string): readonly string[] {

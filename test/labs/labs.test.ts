@@ -31,7 +31,7 @@ test("a real cluster can grade some labs", () => {
 });
 
 test("no key is set twice, because the second would hide the first", () => {
-  const files = globSync(`${top}/labs/{chapters,retired}/**/{lab,cases,quiz,misconceptions,en}.yaml`);
+  const files = globSync(`${top}/labs/chapters/**/{lab,cases,quiz,misconceptions,en}.yaml`);
   expect(files.length).toBeGreaterThan(labs.length);
   expect(files.filter((file) => parseDocument(readFileSync(file, "utf8")).errors.length > 0)).toEqual([]);
 });

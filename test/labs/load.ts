@@ -1,7 +1,6 @@
 // Loads one lab without the code of the other chapters.
 import { join } from "node:path";
 import type { Lab } from "@workbook/labs";
-import { directoryOf } from "../../labs/catalog/retired.ts";
 import { buildChapter, type ChapterSource } from "../../labs/format/build-chapter.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { Cases } from "../../labs/format/mistake.ts";
@@ -14,7 +13,7 @@ export function labIds(): readonly string[] {
 }
 
 export function verdictsFileOf(id: string): string {
-  return join(ROOT, directoryOf(id), "verdicts.txt");
+  return join(ROOT, "labs/chapters", id, "verdicts.txt");
 }
 
 export function loadLab(id: string): { readonly lab: Lab; readonly cases: Cases } {

@@ -45,16 +45,13 @@ const ON_DISK = [
 
 export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "labs/scenario": [],
-  "labs/catalog/retired.json": [],
-  "labs/catalog/series-0.8.0.json": [],
-  "labs/catalog/retired.ts": ["labs/catalog/retired.json", "labs/catalog/series-0.8.0.json"],
   "labs/model": ["labs/scenario"],
   "labs/text": MODEL,
   "labs/checks": MODEL,
-  "labs/grading": [...MODEL, "labs/text", "labs/checks", "labs/catalog/retired.ts"],
+  "labs/grading": [...MODEL, "labs/text", "labs/checks"],
   "labs/authoring": GRADER,
   "labs/demonstrations": GRADER,
-  "labs/format": [...GRADER, "labs/authoring", "labs/catalog/retired.ts"],
+  "labs/format": [...GRADER, "labs/authoring"],
   "labs/templating": [...GRADER, "labs/format"],
   "labs/kinds/quiz": MACHINERY,
   "labs/kinds/year": MACHINERY,
@@ -63,7 +60,6 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   // An exam's troubleshooting tasks are incidents.
   "labs/kinds/exams": [...MACHINERY, "labs/kinds/incidents"],
   "labs/chapters": MACHINERY,
-  "labs/retired": [...MACHINERY, "labs/chapters"],
   "labs/catalog": [
     ...MACHINERY,
     "labs/chapters",

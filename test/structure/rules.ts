@@ -205,16 +205,13 @@ const families =
 /** The directory that all members of a family may import. */
 const LIBRARY = "library";
 
-/** A retired lab still belongs to its chapter. */
-const asOffered = (path: string): string => path.replace(/^labs\/retired\//, "labs/chapters/");
-
 /** A chapter, controller or plugin never imports a sibling. */
 export const keepApart: Rule = (files) =>
   sources(files).flatMap((file) => {
-    const [, family, member] = families.exec(asOffered(file.path)) ?? [];
+    const [, family, member] = families.exec(file.path) ?? [];
     if (family === undefined) return [];
     return importsOf(file).flatMap((one) => {
-      const [, otherFamily, other] = families.exec(asOffered(one.to)) ?? [];
+      const [, otherFamily, other] = families.exec(one.to) ?? [];
       return otherFamily === family && other !== member && other !== LIBRARY
         ? [`${file.path}: ${member} may not import its sibling ${other}`]
         : [];
@@ -383,7 +380,7 @@ export const noCommandText: Rule = (files) =>
   files
     .filter(
       (file) =>
-        /^labs\/(?:chapters|retired|checks|kinds\/incidents|kinds\/exams\/templates|authoring(?=\/node-loss))\//.test(
+        /^labs\/(?:chapters|checks|kinds\/incidents|kinds\/exams\/templates|authoring(?=\/node-loss))\//.test(
           file.path,
         ) && !isTest(file),
     )
@@ -398,7 +395,7 @@ export const logCheckSteps: Rule = (files) =>
   sources(files)
     .filter(
       ({ path }) =>
-        /^labs\/(?:chapters|retired|checks|authoring)\//.test(path) && !/(?:experiments|unrecorded)\.ts$/.test(path),
+        /^labs\/(?:chapters|checks|authoring)\//.test(path) && !/(?:experiments|unrecorded)\.ts$/.test(path),
     )
     .filter(({ text }) => CONTINUES_WORLD.test(text))
     .map(({ path }) => `${path}: continue a world with fork.ts or unrecorded.ts`);

@@ -34,7 +34,7 @@ function readEntry(path: string): readonly SourceFile[] {
 
 export function isCode(file: SourceFile): boolean {
   // The programs that learners start from, and their solutions.
-  if (/^labs\/(?:chapters|retired)\/[^/]+\/[^/]+\/(start|solution)\//.test(file.path)) return false;
+  if (/^labs\/chapters\/[^/]+\/[^/]+\/(start|solution)\//.test(file.path)) return false;
   return /\.(ts|tsx|mjs)$/.test(file.path);
 }
 

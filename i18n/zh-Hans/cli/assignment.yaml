@@ -14,17 +14,6 @@ withoutKey:
   source: 5spfbz
   linted: bdmgp1
   text: '`{id}` 的标准答案只有老师才有，所以 `workbook grade` 只检查答案的格式，不给分。'
-optionalWork:
-  source: 4ztkf0
-  linted: eshl3v
-  text: |-
-    ## 选做实验
-
-    这些实验已从书中撤下，可以不做。每个实验完成后才计分，所以尝试一下不会拉低你的成绩。
-optionalTask:
-  source: bgrnjh
-  linted: pf75hl
-  text: '**本实验为选做**。完成后才计分，所以尝试一下不会拉低你的成绩。'
 workColumns:
   source: e3tckb
   linted: g9cifs

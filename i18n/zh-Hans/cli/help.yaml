@@ -80,9 +80,9 @@ commands.list.summary:
   linted: 2stb4u
   text: 列出各章、闯关系列、实验和测验，或列出 DIR 中各实验的完成情况
 commands.list.options.--json:
-  source: 8z7iaw
-  linted: p1hjcw
-  text: 以 JSON 格式输出列表，包括已撤下的实验
+  source: 7mtuo6
+  linted: 045kxr
+  text: 以 JSON 格式输出列表
 commands.list.options.--labs DIR:
   source: 9ncn0s
   linted: zn8qx6
@@ -132,10 +132,6 @@ commands.start.options.--with-keys:
   source: 9mycue
   linted: hutiyk
   text: 连同你自己测验的标准答案一起下发，让学员可以自行评分
-commands.start.options.--no-optional:
-  source: 8yg6xx
-  linted: aqr0n3
-  text: 不生成已撤下的实验（默认会作为选做内容加入）
 commands.start.options.--seed N:
   source: 0x80tn
   linted: 4usrto

@@ -177,10 +177,6 @@ unknownHandout:
   source: k6rfzv
   linted: xrbdxx
   text: 当前发行版无法识别 `handedOut` 中记录的 {id} 版本。请使用生成此文件的发行版或更新的发行版
-notOptionalIds:
-  source: kngfa2
-  linted: lz6rgr
-  text: '`optional` 必须是 ID 列表，且这些 ID 都已在 `labs` 中锁定'
 notSubjects:
   source: 7ph2rz
   linted: 8fpo97
@@ -599,18 +595,14 @@ noCurrentContext:
   linted: h3425f
   text: 没有指向服务器的当前上下文
 retiredLab:
-  source: iypkrm
-  linted: 3n9ao8
-  text: '{id} 已撤下，但仍可评分。相关内容现在见 {replacement}。'
+  source: vsnosq
+  linted: fptdn8
+  text: '{id} 已从书中撤下，相关内容现在见 {replacement}。提交 {commit} 的 kube-workbook 中仍有这个实验'
 startUsage:
   source: wrmt9h
   linted: dy13nt
   exempt: true
   text: 用法：workbook start ID [DIR]、workbook start ID… --assignment DIR 或 workbook start --all [DIR]
-wroteOptional:
-  source: 2y2o0u
-  linted: z6ieqa
-  text: 其中还有 {count} 个已撤下的实验，均为选做，完成后才计分。如果不需要，请加上 --no-optional 重新生成。
 wroteAssignment:
   source: mfjpgo
   linted: 8xzci9
@@ -823,10 +815,6 @@ notHandedOut:
   source: 2j6m2u
   linted: oa6h8a
   text: 没有布置 {ids}，或者没有人提交：{where} 中只有其他作业{causes}
-onlyOptional:
-  source: njcq12
-  linted: xnnha2
-  text: workbook：没有需要评分的内容，因为这些作业都是选做的，且未经改动。如果仍要评分，请用 --lab 指定实验。
 noSubmission:
   source: ed4zy7
   linted: lhblay
@@ -901,10 +889,6 @@ innerClass:
   source: o25ddk
   linted: yqy6z8
   text: 'workbook: 学员取自 {path}'
-unsolvedOptional:
-  source: 7xu2ji
-  linted: s3m747
-  text: 'workbook: {path} 是选做内容，尚未完成，所以不计分。要查看未通过的原因，请直接指定它的路径'
 otherLevel:
   source: apm4gb
   linted: qzpsfe
@@ -1132,6 +1116,14 @@ importNeedsLock:
   source: y0qg95
   linted: 13gz3u
   text: 生成 Canvas 或 Moodle 的文件，需要你自己保留的那份作业锁文件，请用 --locked FILE 指定
+learnersLock:
+  source: 1sqvc5
+  linted: 5tho9o
+  text: 这个锁文件属于 {name} 的作答，而学员可以修改它。请用 --locked 指定你自己的副本，并把它放在学员目录之外
+wroteImport:
+  source: akvqlj
+  linted: 54zd7p
+  text: workbook：已写入 {file}，其中有“{column}”一列，{count} 名学员中有 {rows} 名各占一行
 noRow:
   source: wt56f0
   linted: bxzdm5
@@ -1141,9 +1133,9 @@ noRow.excused:
   linted: weu1d6
   text: 该学员已获准免交
 noRow.unread:
-  source: q8anay
-  linted: mnt7qr
-  text: 部分作答未能读取：{file}。其余部分得 {score} 分
+  source: qhzoeg
+  linted: jd50lt
+  text: 部分作答未能读取：{file}。其余部分得 {score} 分。请修复或移除未能读取的内容后重新评分，或者手动录入成绩
 noRow.stopped:
   source: f998jw
   linted: 5telxc
@@ -1264,3 +1256,15 @@ wroteLevels:
   source: v6pwyk
   linted: k9yzwh
   text: 已将 {id} 的各个关卡写入 {directory}。每一关都有自己的 task.md 和 lab.yaml。
+retiredWork:
+  source: p3q0w2
+  linted: 4f3ojp
+  text: 以下实验已从书中撤下，相关作答不予评分：{ids}。提交 {commit} 的 kube-workbook 仍能为它们评分。
+retiredPins:
+  source: '108183'
+  linted: 9h4avm
+  text: 这份作业要求完成已从书中撤下的实验：{ids}。要以较低的总分为其余部分评分，请运行 `{command}`。要为全部内容评分，请使用提交 {commit} 的 kube-workbook
+retiredPinRemoved:
+  source: 5k0zlx
+  linted: nl91ai
+  text: '{id} 已从书中撤下，不再属于这份作业。'

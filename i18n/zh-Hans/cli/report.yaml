@@ -422,10 +422,6 @@ untouched:
   source: 9ulicc
   linted: 82eb5v
   text: 未经改动
-optionalCounts:
-  source: gmhun0
-  linted: gveo3d
-  text: 选做：{id}（已完成，因此满分增加 {points} 分）
 noGoalEarnsNothing:
   source: raihnb
   linted: 2qyqpl

@@ -7,14 +7,12 @@ meta.description:
   linted: 6asdg5
   text: '# 布置作业'
 write-an-assignment:
-  source: sgm87l
-  linted: 9ntfwx
+  source: mq491x
+  linted: svh17f
   text: |-
     ## 生成作业
 
     `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合。指定一章，就包含该章的实验和测验，但不含小关卡。`interview` 是一整门课程：全部闯关系列，每个系列后面是它的测验。
-
-    指定一章、该章的闯关系列或 `--all` 时，还会生成书中已撤下的实验，作为选做内容。学员完成了这样的实验，它才计入该学员的成绩，满分也随之提高。加上 `--no-optional` 就不生成这些实验。要把某个实验改为必做，请在命令行参数、`--weight` 或 `--lab` 中指定它。
 
     作业中的测验包含该章的全部题目，可能比该章页面上显示的多。下面这份作业还有一个你自己的实验 `custom/greeter`，由第一条命令从示例复制而来。
 

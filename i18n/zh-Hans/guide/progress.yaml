@@ -52,6 +52,13 @@ interview-questions:
     [面试题](/questions/)要先口头作答，再对答案。[九个主题](/questions/?subjects)的题目请勾选你讲到的要点，其余每个要点都会变成一道小题加入复习。勾选会立即保存，之后也可以更正。其他题目则标为“**我会**”或“**再练**”。
 
     要链接到一轮面试题练习，请在 `/review/?interview=` 后面加上 `all`、`subjects`、`common` 或 `missed`。
+earlier-work:
+  source: 9yhdyy
+  linted: f2gg0a
+  text: |-
+    ## 以往的作答
+
+    如果你做过的实验后来从书中撤下了，学习进度页面会在“**以往的作答**”下显示它的得分、文件、命令和答案，你也可以在那里下载。指向这类实验的链接同样在那里打开。已经完成的章节或闯关系列仍然算作完成。
 backups:
   source: rgfq8n
   linted: 35t03m

@@ -123,8 +123,8 @@ change-a-lab-that-is-assigned:
 
     修改措辞后也要运行这条命令，因为它会更新 `week-1/.labs` 中该实验的拷贝。学员的 `task.md` 和 `hints.md` 仍保持发放时的内容。
 add-a-lab-to-the-book:
-  source: regx3k
-  linted: xuw7vh
+  source: sews6b
+  linted: 87flg0
   text: |-
     ## 向本书添加实验
 
@@ -155,9 +155,7 @@ add-a-lab-to-the-book:
 
     关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。它的任务最多 30 个单词，并且要有 `section`；除最后一关外，还要有标出的位置、拖动或点击。闯关系列使用所在章的 ID，包含五到八关，章节在讲完每一关所需的内容之后，用 `<Level id="CHAPTER/NAME" />` 给出这一关。为了让首页显示它，要把它加入 `src/ui/contents/subjects.ts`，按 `npm run types` 的报错补全其他位置，再构建站点并运行 `npm run previews`。
 
-    要撤下一个实验，先把它从页面中移除，将目录移到 `labs/retired/CHAPTER/NAME`，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，CI 不再运行它的测试，这些测试仍保留在 `npm run test:all` 中。`npm test -- test/book/offered-labs.test.ts` 会找出需要更新的页面和数量。
-
-    撤下关卡的方法相同：除了导入路径，不要修改它的文件，再在后继关卡的 `level.replaces` 中写上它的 ID。它会退出所在系列，打开时会显示指向后继关卡的链接。其他关卡可以重新编号。
+    要撤下一个实验，先删除它，再把它的 ID 连同替代它的实验或页面写入 `labs/catalog/retired.json`。为了让学员仍能查看自己的作答，还要把它的标题加入 `src/features/progress/text/en/retired-titles.json`，把它的问题加入 `src/features/progress/earlier/retired-questions.json`。
 change-a-lab-in-the-book:
   source: 9crl33
   linted: vqz0m5

@@ -58,14 +58,6 @@ moreLabs:
   source: hvilcn
   linted: w6u6sk
   text: 另有 {count} 个实验
-retired:
-  source: mktscw
-  linted: bsjfil
-  text: 已撤下的实验
-retiredLead:
-  source: lh9lvh
-  linted: vyfme3
-  text: 本书不再推荐这些实验。它们仍能打开，你的作答和得分也都保留。
 minutes:
   source: 0yvj3m
   linted: n5d8ah

@@ -18,10 +18,6 @@ goOn:
   source: 5a5h6y
   linted: 156d9k
   text: 继续实验
-retired:
-  source: vy53a7
-  linted: raoxdb
-  text: 本实验已撤下，但仍可评分。建议改看：
 starting:
   source: rmdjhj
   linted: ni50qd

@@ -162,10 +162,6 @@ optional:
   source: p5x94c
   linted: r8oi9t
   text: 选做
-retired:
-  source: tvktqp
-  linted: gspfe4
-  text: 已撤下
 open:
   source: eokj4m
   linted: h01xzv

@@ -1,5 +1,5 @@
 // Experiments for the chapter's quiz: what becomes of a write, and who is elected, when the leader of three etcd
-// members crashes. The retired lab `etcd/leader-lost` uses the same faults.
+// members crashes.
 import type { Fault, World } from "@workbook/engine";
 import { SECOND } from "../../authoring/small-world.ts";
 import { advance, inject, open } from "../../checks/unrecorded.ts";

@@ -2,13 +2,11 @@ import {
   chapterIdOf,
   chapterOf,
   CUSTOM,
-  isRetired,
   type Lab,
   labOf,
   paperTitleOf,
   pointsOf,
   type Quiz,
-  replacementOf,
   titleOf,
 } from "@workbook/labs";
 import { COURSE, COURSE_PARTS } from "../../cards/course.ts";
@@ -23,7 +21,7 @@ import type { LabHandout } from "../lock/handout.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
 import { quizHash, shortHash } from "../lock/quiz-hash.ts";
 import { stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
-import { assignmentText, cliText } from "../text.ts";
+import { assignmentText } from "../text.ts";
 
 /** One graded part of an assignment: a lab, the quiz of a chapter, whose id is `<chapter>/quiz`, or a paper such as `paper/cka`. */
 export type Exercise = {
@@ -52,12 +50,12 @@ export function exerciseNamed(id: string, location?: InputLocation): Exercise {
 }
 
 /** The labs of a chapter followed by its quiz, the levels of a series, the ready course, all custom labs for `custom`, or the one exercise with this id. A project counts as its last stage. */
-export function exercisesNamed(id: string, isInChapter: (lab: Lab) => boolean = isAssigned): readonly Exercise[] {
+export function exercisesNamed(id: string): readonly Exercise[] {
   if (id === COURSE) return COURSE_PARTS.flatMap((part) => exerciseOf(part) ?? exercisesOfSeries(part));
   const levels = exercisesOfSeries(id);
   if (levels.length > 0) return levels;
   const stages = stagesOf(id);
-  const group = id === CUSTOM ? customLabs().map(({ lab }) => lab) : (chapterOf(id)?.labs.filter(isInChapter) ?? []);
+  const group = id === CUSTOM ? customLabs().map(({ lab }) => lab) : (chapterOf(id)?.labs.filter(isAssigned) ?? []);
   const members = withoutEarlierStages(stages.length > 0 ? stages : group, (lab) => lab.id).map((lab) => lab.id);
   if (id === CUSTOM) members.push(...customQuizzes().map(({ quiz }) => quiz.chapter));
   if (members.length === 0 && chapterOf(id) === undefined) return [exerciseNamed(id)];
@@ -68,9 +66,9 @@ function exercisesOfSeries(id: string): readonly Exercise[] {
   return levelsNamed(id).map((level) => exerciseNamed(level.id));
 }
 
-/** A new assignment of a chapter requires its offered labs, without the short levels of its series. */
-function isAssigned({ id, level }: Lab): boolean {
-  return !isRetired(id) && (level === undefined || level.finale === true);
+/** A new assignment of a chapter requires its labs, without the short levels of its series. */
+function isAssigned({ level }: Lab): boolean {
+  return level === undefined || level.finale === true;
 }
 
 /** A project names its stage. A chapter, a series, `incident` and `paper` name all of their exercises. An assigned paper's id has a code after its exam. */
@@ -78,14 +76,6 @@ export function isNamedBy(id: string, name: string): boolean {
   if (name === COURSE) return COURSE_PARTS.some((part) => isNamedBy(id, part));
   if (stageOf(id)?.stage.project === name || isLevelOf(name, id)) return true;
   return id === name || id.startsWith(`${name}/`) || (name.startsWith("paper/") && id.startsWith(`${name}-`));
-}
-
-/** A sentence for each retired lab among these ids, which names its replacement. */
-export function retirementNotes(ids: readonly string[]): readonly string[] {
-  return ids.flatMap((id) => {
-    const replacement = replacementOf(id);
-    return replacement === undefined ? [] : [cliText.retiredLab({ id, replacement })];
-  });
 }
 
 /** Whether a hash from a lock file names the exercise as it is graded today. */

@@ -1,17 +1,9 @@
-// Tells a learner, in the files of one exercise, how the assignment counts it. Each function returns the files that change.
-import { ANSWERS, MARKER, TASK } from "../submission/submission-directory.ts";
+// Tells a learner, in the files of one exercise, how the assignment counts it.
+import { ANSWERS } from "../submission/submission-directory.ts";
 import { assignmentText } from "../text.ts";
 import type { Files } from "./write-files.ts";
 
-/** The marker says so too, because the work may be graded without the lock file. */
-export function markAsOptional(files: Files): Files {
-  return {
-    [MARKER]: `${files[MARKER]}optional: true\n`,
-    [TASK]: insertAfterFirstLine(files[TASK], `\n${assignmentText.optionalTask()}`),
-  };
-}
-
-/** `files` are those of a quiz. */
+/** `files` are those of a quiz. Returns those that change. */
 export function markAsWeighted(files: Files, weight: number | undefined): Files {
   if (weight === undefined) return {};
   return { [ANSWERS]: insertAfterFirstLine(files[ANSWERS], `# ${assignmentText.quizWeight({ count: weight })}`) };

@@ -96,7 +96,6 @@ async function gradeAll(assignments: readonly Assignment[], terminal: Terminal):
     startedAt,
     labs: results.flatMap(({ labs }) => labs.map(named)),
     invalid: results.flatMap(({ invalid }) => invalid.map(named)),
-    optional: [...new Set(results.flatMap(({ optional }) => optional))],
     notices: results.flatMap(({ notices }) => notices.map((notice) => printable(notice))),
     learners: results[0]?.learners,
   });

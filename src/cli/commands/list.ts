@@ -1,15 +1,5 @@
 import { parseArgs } from "node:util";
-import {
-  chapterIdOf,
-  chapters,
-  isRetired,
-  type Lab,
-  labs,
-  pointsOf,
-  quizzes,
-  replacementOf,
-  titleOf,
-} from "@workbook/labs";
+import { chapterIdOf, chapters, type Lab, labs, pointsOf, quizzes, titleOf } from "@workbook/labs";
 import book from "../../../docs/book.json" with { type: "json" };
 import { sumOfPoints } from "../assignment/weights.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
@@ -55,7 +45,6 @@ function catalog(): unknown {
       title: titleOf(lab.id, allWords()),
       points: pointsOf(lab),
       hash: labHash(lab),
-      ...(isRetired(lab.id) && { retired: true, replacement: replacementOf(lab.id) }),
     })),
     series: [...new Set(labs.flatMap((lab) => seriesIdOf(lab) ?? []))].map((id) => ({
       id,
@@ -71,7 +60,7 @@ function table(): string {
     .flatMap((chapter) => [
       `${orderOf(chapter.id)}  ${titleOf(chapter.id, allWords())}  (${chapter.id})`,
       ...seriesLines(`${chapter.id}/series`),
-      ...chapter.labs.filter(({ id, level }) => level === undefined && !isRetired(id)).map((lab) => labLine(lab)),
+      ...chapter.labs.filter(({ level }) => level === undefined).map((lab) => labLine(lab)),
       ...(chapter.quiz.items.length === 0
         ? []
         : [`    ${"quiz".padEnd(36)} ${cliText.listedQuestions({ count: chapter.quiz.items.length })}`]),

@@ -40,17 +40,16 @@ export function lock(args: readonly string[], terminal: Terminal): number {
   const customPoints = pointsOfAssignedLabs(file, previous, terminal);
   loadCustomLabs(values.labs, terminal, file);
   const labs = ids.map((id) => exerciseNamed(id, { file }));
-  const required = ids.filter((id) => previous.optional?.includes(id) !== true);
-  const points = sumOfPoints(
-    required.map((id) => previous.weights?.[id] ?? assignedExercise(id, previous, file).points),
-  );
+  const retired = Object.keys(previous.retired);
+  const points = sumOfPoints(ids.map((id) => previous.weights?.[id] ?? assignedExercise(id, previous, file).points));
   const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
   const next = withKeyPaths(withHandouts(previous, changed), dirname(file));
   const reworded = ids.filter(
     (id) => !changed.some((lab) => lab.id === id) && hasOutdatedCopy(dirname(file), id, next),
   );
   replacePaths(updateOfCopies(dirname(file), ids, next), () => {
-    if (changed.length > 0 || !isDeepStrictEqual(next.keys, previous.keys)) writeWhole(file, lockText(labs, next));
+    if (changed.length + retired.length > 0 || !isDeepStrictEqual(next.keys, previous.keys))
+      writeWhole(file, lockText(labs, next));
   });
   const lines = changed.flatMap((installed) => {
     const handout = handoutWithHash(installed.id, next.handedOut?.[installed.id]);
@@ -58,6 +57,7 @@ export function lock(args: readonly string[], terminal: Terminal): number {
   });
   if (changed.some((exercise) => "lab" in exercise)) lines.push(cliText.installedChecks());
   lines.push(
+    ...retired.map((id) => cliText.retiredPinRemoved({ id })),
     ...reworded.map((id) => cliText.copyUpdated({ id, directory: ASSIGNED_LABS })),
     cliText.assignmentPoints({ count: points }),
     cliText.pinsUpdated({ updated: changed.length + reworded.length, count: ids.length }),

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { CUSTOM } from "@workbook/labs";
 import { type Files, writeNewFiles } from "../assignment/write-files.ts";
-import { examples, offeredExamples } from "../custom-labs/examples.ts";
+import { examples } from "../custom-labs/examples.ts";
 import { withFreeNames } from "../custom-labs/free-names.ts";
 import { readLabs, refuseLabName } from "../custom-labs/lab-directory.ts";
 import { seriesIdOf } from "../input/series-named.ts";
@@ -26,7 +26,9 @@ export function newLab(args: readonly string[], terminal: Terminal): number {
   if (directory === undefined || more.length > 0) throw new InvalidInput(cliText.newUsage());
   const example = examples().get(values.example);
   if (example === undefined)
-    throw new InvalidInput(cliText.unknownExample({ known: joinList(offeredExamples()), example: values.example }));
+    throw new InvalidInput(
+      cliText.unknownExample({ known: joinList([...examples().keys()].toSorted()), example: values.example }),
+    );
   const path = resolveDirectory(directory, terminal.workingDirectory);
   refuseLabName(path);
   const files = readdirSync(example, { recursive: true, encoding: "utf8" })

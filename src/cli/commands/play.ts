@@ -48,7 +48,7 @@ export async function play(args: readonly string[], terminal: Terminal): Promise
     await chooseLearner(found, values.learner, terminal);
     const course = open() ?? found;
     writeMissingExercises(course, terminal);
-    for (const level of [...course.levels, ...course.optional]) await offerUnsavedWork(level.path, terminal);
+    for (const level of course.levels) await offerUnsavedWork(level.path, terminal);
     return await playCourse(course, terminal, subjects);
   });
 }

@@ -1,12 +1,12 @@
 import { basename, relative, sep } from "node:path";
 import { parseArgs } from "node:util";
-import { chapterIdOf, chapterOf, CUSTOM, isRetired, type Lab, labs, taskOf } from "@workbook/labs";
+import { chapterOf, CUSTOM, labs, taskOf } from "@workbook/labs";
 import { COURSE } from "../../cards/course.ts";
 import { entriesFor, seedOfName } from "../assignment/generated-entries.ts";
-import { type Exercise, exerciseNamed, exercisesNamed, retirementNotes } from "../assignment/exercise.ts";
+import { type Exercise, exerciseNamed, exercisesNamed } from "../assignment/exercise.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { hintsWithoutAnswers } from "../assignment/hints-file.ts";
-import { markAsOptional, markAsWeighted } from "../assignment/scoring-notes.ts";
+import { markAsWeighted } from "../assignment/scoring-notes.ts";
 import { sumOfPoints, type Weights, weightsFrom } from "../assignment/weights.ts";
 import { withoutButtons } from "../assignment/without-buttons.ts";
 import { classTemplate, workflowsFor } from "../assignment/workflows.ts";
@@ -49,7 +49,6 @@ export function start(args: readonly string[], terminal: Terminal): number {
       "hide-answers": { type: "boolean", default: false },
       "seed-per-learner": { type: "boolean", default: false },
       "with-keys": { type: "boolean", default: false },
-      "no-optional": { type: "boolean", default: false },
       weight: { type: "string", multiple: true, default: [] },
     },
   });
@@ -63,18 +62,13 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const ids = named.flatMap(entriesOf);
   if (values.seed !== undefined && ids.every((id) => named.includes(id)))
     throw new InvalidInput(cliText.seedNeedsDraw());
-  const retired = retiredLabsOf(ids, values.all).filter((id) => !ids.includes(id));
-  // A retired lab is required if an argument or `--weight` names it.
-  const weighted = retired.filter((id) => values.weight.some((option) => option.startsWith(`${id}=`)));
-  const optional = values["no-optional"] ? [] : retired.filter((id) => !weighted.includes(id));
-  const members = [...ids, ...weighted].flatMap((name) => exercisesNamed(name));
-  const required = withoutEarlierStages([...new Set(members)], (exercise) => exercise.id);
-  const exercises = [...required, ...optional.map((id) => exerciseNamed(id))];
+  const members = ids.flatMap((name) => exercisesNamed(name));
+  const exercises = withoutEarlierStages([...new Set(members)], (exercise) => exercise.id);
   const exerciseIds = exercises.map((exercise) => exercise.id);
   exerciseIds.forEach(refuseWithoutKey);
   exerciseIds.forEach(refuseBrokenSetUp);
   const weights = weightsFrom(values.weight, exerciseIds, entriesOf);
-  const policy = policyOf(values, weights, optional);
+  const policy = policyOf(values, weights);
   const [id = ""] = ids;
   const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}`;
   if (values.all || values.assignment !== undefined || ids.length > named.length || namesGroup(id)) {
@@ -84,11 +78,10 @@ export function start(args: readonly string[], terminal: Terminal): number {
       { ...policy, ...keyPolicyOf(values, exerciseIds, path) },
       values.solution,
     );
-    if (isForLearner(id, values)) return inviteToPlay({ required, optional }, directory, terminal);
-    const points = sumOfPoints(required.map((exercise) => weights[exercise.id] ?? exercise.points));
-    const notes = notesOnRetired(required, optional.length);
+    if (isForLearner(id, values)) return inviteToPlay(exercises, directory, terminal);
+    const points = sumOfPoints(exercises.map((exercise) => weights[exercise.id] ?? exercise.points));
     terminal.out(
-      `${cliText.wroteAssignment({ count: points, directory })}\n${quizNotes(exercises)}${linesOf([...notes, ...notices])}`,
+      `${cliText.wroteAssignment({ count: points, directory })}\n${quizNotes(exercises)}${linesOf(notices)}`,
     );
     terminal.out(`${cliText.thenRun({ command: grade })}\n`);
     return EXIT.passed;
@@ -100,9 +93,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const labsPath = relative(path, resolveDirectory(values.labs ?? ".", terminal.workingDirectory)).replaceAll(sep, "/");
   const files = exerciseFiles(exercise, values.solution, labsPath);
   writeNewFiles(path, files);
-  terminal.out(
-    `${exercise.title}\n${linesOf(retirementNotes([id]))}\n${"lab" in exercise ? `${withoutButtons(taskOf(id, allWords(id)))}\n\n` : ""}`,
-  );
+  terminal.out(`${exercise.title}\n\n${"lab" in exercise ? `${withoutButtons(taskOf(id, allWords(id)))}\n\n` : ""}`);
   terminal.out(
     `${cliText.wroteExercise({ directory, files: joinList(Object.keys(files)), command: grade + labsOptionFor(id) })}\n`,
   );
@@ -125,36 +116,12 @@ function isForLearner(id: string, { assignment, solution }: StageOptions): boole
   return namesSeries(id) && assignment === undefined && !solution;
 }
 
-interface Written {
-  readonly required: readonly Exercise[];
-  readonly optional: readonly string[];
-}
-
-function inviteToPlay({ required, optional }: Written, directory: string, terminal: Terminal): number {
-  const levels = required.filter((exercise) => "lab" in exercise);
+function inviteToPlay(exercises: readonly Exercise[], directory: string, terminal: Terminal): number {
+  const levels = exercises.filter((exercise) => "lab" in exercise);
   const facts = { count: levels.length, directory, title: levels[0]?.title ?? "" };
   const command = `${programInvocation(terminal)} play ${shellWord(directory)}`;
-  terminal.out(
-    linesOf([
-      playText.wroteSeries(facts),
-      ...notesOnRetired(required, optional.length),
-      playText.playWith({ command }),
-    ]),
-  );
+  terminal.out(linesOf([playText.wroteSeries(facts), playText.playWith({ command })]));
   return EXIT.passed;
-}
-
-/** The retired labs of all chapters, or of those whose id or series is named. Of its levels, a chapter has only the finales. */
-function retiredLabsOf(ids: readonly string[], all: boolean): readonly string[] {
-  const isNamed = ({ id, level }: Lab): boolean =>
-    ids.includes(`${chapterIdOf(id)}/series`) ||
-    (ids.includes(chapterIdOf(id)) && (level === undefined || level.finale === true));
-  return labs.filter((lab) => isRetired(lab.id) && (all || isNamed(lab))).map(({ id }) => id);
-}
-
-function notesOnRetired(required: readonly Exercise[], optionalCount: number): readonly string[] {
-  const notes = retirementNotes(required.map(({ id }) => id));
-  return optionalCount === 0 ? notes : [...notes, cliText.wroteOptional({ count: optionalCount })];
 }
 
 function linesOf(lines: readonly string[]): string {
@@ -179,16 +146,11 @@ function withStagesOfProjects(
   return ids.map((id) => (projects.includes(id) ? stageNumbered(id, numberIn(id)).id : id));
 }
 
-function policyOf(
-  flags: Readonly<Record<"hide-answers" | "seed-per-learner", boolean>>,
-  weights: Weights,
-  optional: readonly string[],
-): Policy {
+function policyOf(flags: Readonly<Record<"hide-answers" | "seed-per-learner", boolean>>, weights: Weights): Policy {
   return {
     ...(flags["hide-answers"] ? { hideAnswers: true } : {}),
     ...(flags["seed-per-learner"] ? { seedPerLearner: true } : {}),
     ...(Object.keys(weights).length === 0 ? {} : { weights }),
-    ...(optional.length === 0 ? {} : { optional }),
   };
 }
 
@@ -214,8 +176,7 @@ function parseSelection(
   positionals: readonly string[],
   { all, assignment }: { readonly all: boolean; readonly assignment?: string | undefined },
 ): { readonly ids: readonly string[]; readonly directory: string } {
-  const offered = labs.filter(({ id }) => !isRetired(id));
-  const ids = all ? [...offered, ...customLabs().map(({ lab }) => lab)].map(({ id }) => id) : positionals.slice(0, 1);
+  const ids = all ? [...labs, ...customLabs().map(({ lab }) => lab)].map(({ id }) => id) : positionals.slice(0, 1);
   const rest = positionals.slice(all ? 0 : 1);
   if (ids.length === 0 || (assignment === undefined && rest.length > 1)) throw new InvalidInput(cliText.startUsage());
   if (assignment !== undefined) return { ids: [...ids, ...rest], directory: assignment };
@@ -235,7 +196,6 @@ function writeAssignment(
     return {
       ...files,
       ...(policy.hideAnswers === true ? hintsWithoutAnswers(exercise) : {}),
-      ...(policy.optional?.includes(exercise.id) === true ? markAsOptional(files) : {}),
       ...("quiz" in exercise ? markAsWeighted(files, policy.weights?.[exercise.id]) : {}),
     };
   };
@@ -264,18 +224,14 @@ function introduce(exercises: readonly Exercise[]): string {
 }
 
 /** The sections of the README that list the work. */
-function listWork(exercises: readonly Exercise[], { weights, optional = [], keys = {} }: Policy): string {
+function listWork(exercises: readonly Exercise[], { weights, keys = {} }: Policy): string {
   const rowOf = ({ id, title, points }: Exercise): string =>
     `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${weights?.[id] ?? points} |`;
-  const tableOf = (listed: readonly Exercise[]): string =>
-    [assignmentText.workColumns(), "| --- | --- | --- |", ...listed.map(rowOf)].join("\n");
-  const extra = exercises.filter(({ id }) => optional.includes(id));
   const blocks = [
     assignmentText.work(),
     ...(exercises.some((exercise) => "lab" in exercise) ? [assignmentText.goalRule()] : []),
     ...Object.keys(keys).map((id) => assignmentText.withoutKey({ id })),
-    tableOf(exercises.filter((exercise) => !extra.includes(exercise))),
-    ...(extra.length === 0 ? [] : [assignmentText.optionalWork(), tableOf(extra)]),
+    [assignmentText.workColumns(), "| --- | --- | --- |", ...exercises.map(rowOf)].join("\n"),
   ];
   return `${blocks.join("\n\n")}\n`;
 }

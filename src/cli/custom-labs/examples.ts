@@ -1,7 +1,7 @@
 // What `workbook new` can copy: the templates, and the built-in labs that have no code.
 import { existsSync, readdirSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
-import { directoryOf, isRetired, labs } from "@workbook/labs";
+import { basename, join } from "node:path";
+import { labs } from "@workbook/labs";
 import { ROOT } from "../root.ts";
 
 const TEMPLATES = join(ROOT, "static/example-labs");
@@ -17,7 +17,7 @@ export function builtInExamples(): readonly (readonly [id: string, directory: st
       .filter(({ files, stage }) => stage === undefined && files.every(({ path }) => !path.includes("/")))
       // Of two labs with one name, the later is copied, which must not be a level.
       .toSorted((one, other) => Number(other.level !== undefined) - Number(one.level !== undefined))
-      .map(({ id }) => [id, join(ROOT, isPacked ? join(PACKED_EXAMPLES, id) : directoryOf(id))] as const)
+      .map(({ id }) => [id, join(ROOT, isPacked ? PACKED_EXAMPLES : "labs/chapters", id)] as const)
       .filter(([, directory]) => existsSync(directory) && !existsSync(join(directory, "checks.ts")))
   );
 }
@@ -28,10 +28,4 @@ export function examples(): ReadonlyMap<string, string> {
     ...builtInExamples().map(([id, directory]) => [basename(id), directory] as const),
     ...readdirSync(TEMPLATES).map((name) => [name, join(TEMPLATES, name)] as const),
   ]);
-}
-
-/** The names to suggest. A retired lab can still be copied. */
-export function offeredExamples(): readonly string[] {
-  const offered = [...examples()].filter(([name, directory]) => !isRetired(`${basename(dirname(directory))}/${name}`));
-  return offered.map(([name]) => name).toSorted();
 }

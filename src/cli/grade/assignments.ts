@@ -4,9 +4,11 @@ import { dirname, join, resolve } from "node:path";
 import { isNamedBy } from "../assignment/exercise.ts";
 import { type CustomLabs, loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
+import { refuseRetiredPins } from "../lock/changed-pins.ts";
 import { areCopies, readFoundLock } from "../lock/found-locks.ts";
 import { LOCK, type LockFile, readLockFile } from "../lock/lock-file.ts";
 import { lockNear } from "../lock/lock-near.ts";
+import { entriesIf } from "../lock/retired-pins.ts";
 import { stageOf } from "../project/stages.ts";
 import { isWithin } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
@@ -23,6 +25,7 @@ type Part = GradeRequest & Pick<GradeOptions, "lockFile" | "share" | "hidesAnswe
 
 export function assignmentsOf(request: GradeRequest, terminal: Terminal): readonly Assignment[] {
   return partsOf(request, terminal).map((part) => {
+    if (part.lockFile !== undefined) refuseRetiredPins(part.lockFile, part.labNames, terminal);
     const customLabs = loadCustomLabs(part.labs, terminal, part.lockFile?.path);
     return { ...part, customLabs, labIds: part.labNames.flatMap((name) => idsChosenBy(name, part.lockFile)) };
   });
@@ -116,11 +119,10 @@ function placeInAssignment(directory: string, { learner }: GradeRequest): Place 
   if (lockFile === undefined) return undefined;
   const { path, lock } = lockFile;
   const isHere = (id: string): boolean => stageOf(id) === undefined && isWithin(join(dirname(path), id), directory);
-  const labs = Object.fromEntries(Object.entries(lock.labs).filter(([id]) => isHere(id)));
+  const [labs, retired] = [entriesIf(lock.labs, isHere), entriesIf(lock.retired, isHere)];
   // The name of such a directory is no learner's.
   const seedPerLearner = lock.seedPerLearner === true && learner !== undefined;
-  const optional = (lock.optional ?? []).filter(isHere);
-  return { directory, lockFile: { path, lock: { ...lock, labs, optional, seedPerLearner } } };
+  return { directory, lockFile: { path, lock: { ...lock, labs, retired, seedPerLearner } } };
 }
 
 /** A damaged lock file stops only the grade of its whole assignment. */
@@ -135,7 +137,7 @@ function readableLockNear(directory: string): LockFile | undefined {
 }
 
 function idsOf({ lockFile }: Place): readonly string[] {
-  return Object.keys(lockFile.lock.labs);
+  return Object.keys({ ...lockFile.lock.labs, ...lockFile.lock.retired });
 }
 
 function pins(place: Place, name: string): boolean {

@@ -25,22 +25,17 @@ interface Result {
 }
 
 /** One line for each learner, including those who handed in nothing. */
-export function learnersOf(
-  learners: readonly NamedLearner[],
-  labs: readonly Result[],
-  optional: readonly string[] = [],
-): readonly GradedLearner[] {
+export function learnersOf(learners: readonly NamedLearner[], labs: readonly Result[]): readonly GradedLearner[] {
   const maxPointsByLab = [...new Map(labs.map((lab) => [lab.id, lab.maxPoints]))];
   const byLearner = Map.groupBy(labs, ({ learner }) => learner);
   return learners.map(({ name, path, details }) => {
     const results = byLearner.get(name) ?? [];
     const passedLabs = results.filter((lab) => lab.passed).length;
-    const counted = maxPointsByLab.filter(([id]) => !optional.includes(id) || results.some((lab) => lab.id === id));
     const totals = {
-      labs: counted.length,
+      labs: maxPointsByLab.length,
       passedLabs,
       points: sumOfPoints(results.map((lab) => lab.points)),
-      maxPoints: sumOfPoints(counted.map(([, maxPoints]) => maxPoints)),
+      maxPoints: sumOfPoints(maxPointsByLab.map(([, maxPoints]) => maxPoints)),
     };
     return { name, path, ...(details === undefined ? {} : { details }), ...totals };
   });

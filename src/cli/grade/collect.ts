@@ -22,8 +22,6 @@ export type Entry = { readonly learner: string; readonly path: string } & (
 export interface CollectionRules {
   /** The exercises that every learner must hand in. */
   readonly required: readonly Exercise[];
-  /** The exercises that count only for those who hand them in. */
-  readonly optional: readonly Exercise[];
   /** Whether anything else is an error. */
   readonly isPinned: boolean;
   readonly refusesDuplicates: boolean;
@@ -38,7 +36,7 @@ export interface CollectedEntries {
 
 /** Reads every learner's work. A submission that cannot be read is recorded and does not stop the others. */
 export function collect(learners: readonly Learner[], rules: CollectionRules, terminal: Terminal): CollectedEntries {
-  const context = { ...rules, read: workReader([...rules.required, ...rules.optional]), terminal };
+  const context = { ...rules, read: workReader(rules.required), terminal };
   const progress = progressOn(terminal, "read", learners.length);
   const parts = learners.flatMap((learner, index) => {
     progress.show(index / learners.length);
@@ -163,7 +161,7 @@ function collectSubmission(
   context: Context,
 ): CollectedEntries {
   const { shown: path, id = "" } = target;
-  const assigned = [...context.required, ...context.optional].find((candidate) => candidate.id === id);
+  const assigned = context.required.find((candidate) => candidate.id === id);
   const exercise = assigned ?? exerciseOf(id);
   const sameExercise = context.refusesDuplicates ? all.filter((candidate) => candidate.target.id === id) : [];
   const first = sameExercise[0]?.target ?? target;

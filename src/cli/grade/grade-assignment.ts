@@ -22,7 +22,6 @@ import type { GradeOptions } from "./grade-options.ts";
 import { type Cohort, cohortOf, type Learner } from "./learners.ts";
 import { withLessons } from "./lessons.ts";
 import { warnOfNestedWork } from "./nested-work.ts";
-import { withoutUnsolved } from "./optional-work.ts";
 import { resolveAssignment } from "./resolve-assignment.ts";
 import { seedOfLearner } from "./simulate.ts";
 import { describeUncountedWork } from "./uncounted-work.ts";
@@ -30,7 +29,6 @@ import { describeUncountedWork } from "./uncounted-work.ts";
 export interface AssignmentResult {
   readonly labs: readonly GradedLab[];
   readonly invalid: readonly InvalidSubmission[];
-  readonly optional: readonly string[];
   /** Set for a class. */
   readonly learners: readonly GradedLearner[] | undefined;
   readonly notices: readonly string[];
@@ -57,29 +55,20 @@ export async function gradeAssignment(options: Assignment, terminal: Terminal): 
   const { entries } = collected;
   warnOfNestedWork(learners, entries, terminal);
   const { draws, ...verdicts } = await gradeWithSeeds(entries, { everyone, isClass, isOutside }, options, terminal);
-  const attempted = rules.optional.map(({ id }) => id);
-  const errors = [...collected.invalid, ...(verdicts.invalid ?? [])];
-  const { results: kept, invalid } = withoutUnsolved(
-    { results: verdicts.results, invalid: errors },
-    attempted,
-    terminal,
-  );
-  const graded = new Map([...verdicts.graded].filter(([entry]) => kept.has(entry)));
+  const invalid = [...collected.invalid, ...(verdicts.invalid ?? [])];
+  const { graded } = verdicts;
   const showsPictures = !isClass && options.reports.some((report) => report.showsPictures === true);
-  const results = await withLessons(kept, graded, { hideAnswers: hidesAnswers(options), showsPictures });
+  const results = await withLessons(verdicts.results, graded, { hideAnswers: hidesAnswers(options), showsPictures });
   const labs = [...results].map(([entry, result]) => {
     const counted = withScorecard(result, "work" in entry ? entry.work.exercise.id : undefined);
     const lab = withWeight(counted, weights[counted.id]);
     const draw = draws.get(entry);
     return draw === undefined ? lab : { ...lab, draw };
   });
-  // All shards need the same columns, and none knows what the learners of another have solved.
-  const optional = attempted.filter((id) => shard.count > 1 || labs.some((lab) => lab.id === id));
   return {
     labs,
     invalid,
-    optional,
-    learners: isClass ? learnersOf(learners, labs, optional) : undefined,
+    learners: isClass ? learnersOf(learners, labs) : undefined,
     notices: [...notices, ...noticesOn(labs, cohort, options)],
     repeat: repeatOptions(learners[0], labs, options),
     postmortems: [...graded.values()].flatMap(({ postmortem }) => postmortem ?? []),

@@ -40,8 +40,6 @@ export interface GradeDocument {
   readonly maxPoints: number;
   /** The totals of each learner, if a class was graded. */
   readonly learners?: readonly GradedLearner[];
-  /** The optional labs that any learner has solved. A shard lists all that the class has worked on. Each counts only for those who solved it. */
-  readonly optional?: readonly string[];
   /** What a reader should know about the grade as a whole. */
   readonly notices?: readonly string[];
   readonly labs: readonly GradedLab[];
@@ -209,14 +207,14 @@ export interface GradedSubmission {
   readonly postmortem?: Postmortem | undefined;
 }
 
-interface Results extends Pick<GradeDocument, "labs" | "invalid" | "optional" | "notices"> {
+interface Results extends Pick<GradeDocument, "labs" | "invalid" | "notices"> {
   readonly startedAt: Date;
   readonly learners?: GradeDocument["learners"] | undefined;
 }
 
 export function documentOf(
   engine: string,
-  { startedAt, labs, invalid, learners, optional = [], notices = [] }: Results,
+  { startedAt, labs, invalid, learners, notices = [] }: Results,
 ): GradeDocument {
   return {
     schema: "workbook.grade/v1",
@@ -226,7 +224,6 @@ export function documentOf(
     points: sumOfPoints(labs.map((lab) => lab.points)),
     maxPoints: sumOfPoints(labs.map((lab) => lab.maxPoints)),
     ...(learners === undefined ? {} : { learners }),
-    ...(optional.length === 0 ? {} : { optional }),
     ...(notices.length === 0 ? {} : { notices }),
     labs,
     invalid,
@@ -327,13 +324,6 @@ function nameOfGap({ command, what }: NotSimulated): string {
 export function noticesOf({ id, draw, ungradedFiles }: GradedLab): readonly string[] {
   const files = ungradedFiles === undefined ? [] : [reportText.ungradedFiles({ files: joinList(ungradedFiles) })];
   return [...(draw?.notices ?? []), ...files].map((value) => reportText.labeled({ label: id, value }));
-}
-
-/** Explains why a learner who solved an optional lab has another maximum than the rest of the class. */
-export function noteOptionalWork(labs: readonly GradedLab[], optional: readonly string[]): readonly string[] {
-  return labs
-    .filter(({ id }) => optional.includes(id))
-    .map(({ id, maxPoints }) => reportText.optionalCounts({ id, points: maxPoints }));
 }
 
 function scheduleOf(report: Report): Omit<GradedSchedule, "story" | "replay"> {

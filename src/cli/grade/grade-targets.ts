@@ -23,8 +23,6 @@ export interface Target {
   readonly isInferred?: boolean;
   /** Whether it is inside a submission. */
   readonly isNested?: boolean;
-  /** Whether its marker says that it was handed out as optional work. */
-  readonly isOptional?: boolean;
   readonly record?: DrawRecord | undefined;
 }
 
@@ -40,7 +38,7 @@ const RULES = {
 };
 
 function isLab(id: string): boolean {
-  return exerciseOf(id) !== undefined;
+  return exerciseOf(id) !== undefined || isRetired(id);
 }
 
 /** A stage needs one of its directories, because `project/staging` is both the id of a stage and the path of an overlay. */
@@ -60,18 +58,13 @@ export function contentsBelow(root: TreeDirectory, { workingDirectory }: Termina
     const marked = entries instanceof InvalidInput ? [] : idsMarkedBy(entries);
     const id = [...marked, labIdFromPath(directory.path)].find(isLab);
     const record = entries instanceof InvalidInput || !isPersonal(id ?? "") ? undefined : drawRecordIn(entries, id);
-    const isOptional = !(entries instanceof InvalidInput) && isRetired(id ?? "") && entries.some(marksOptional);
-    return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id, record, isOptional };
+    return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id, record };
   };
   return {
     ...rest,
     targets: submissions.map(targetOf),
     nested: nested.map((directory) => ({ ...targetOf(directory), isNested: true })),
   };
-}
-
-function marksOptional(entry: TreeEntry): boolean {
-  return entry.kind === "file" && isVariantOf(entry.name, MARKER) && /^optional: true\s*$/m.test(textIn(entry) ?? "");
 }
 
 export function isMarked(directory: TreeDirectory): boolean {

@@ -40,7 +40,7 @@ export interface Learner extends Contents {
   readonly names: readonly string[];
   /** The group whose members share this work. */
   readonly group?: string | undefined;
-  /** The submissions that `--lab` leaves out, untouched optional ones, and levels that are not assigned. */
+  /** The submissions that `--lab` leaves out, those of retired labs, and levels that are not assigned. */
   readonly skipped?: Contents["targets"];
   /** The learner's directory, as reports show it. */
   readonly path: string;

@@ -1,4 +1,4 @@
-// "Download all levels" has a learner's work on every level that a series has had, and an assignment pins only some.
+// "Download all levels" has a learner's work on every level of a series, and an assignment may pin only some.
 import type { Lock } from "../lock/lock-file.ts";
 import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";

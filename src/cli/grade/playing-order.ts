@@ -1,12 +1,12 @@
 // The order in which reports for people list levels.
-import { isRetired, type Lab, labOf } from "@workbook/labs";
+import { type Lab, labOf } from "@workbook/labs";
 import { COURSE_PARTS } from "../../cards/course.ts";
 import { customLabOf } from "../custom-labs/loaded-labs.ts";
 import type { GradedLab } from "./grade-document.ts";
 
-/** Undefined for other work, and for a level that has left its series. */
+/** Undefined for other work. */
 function levelOf({ id }: Pick<GradedLab, "id">): Lab["level"] {
-  return isRetired(id) ? undefined : (labOf(id) ?? customLabOf(id)?.lab)?.level;
+  return (labOf(id) ?? customLabOf(id)?.lab)?.level;
 }
 
 /** The results of each series in playing order, by its name. A single level, such as a chapter's finale, counts as none. */

@@ -1,6 +1,8 @@
 // Decides which work is asked of the learners, from the lock file, `--lab` and what they have handed in.
+import { isRetired } from "@workbook/labs";
 import { type Exercise, exerciseNamed, exerciseOf, isNamedBy } from "../assignment/exercise.ts";
 import { refuseWithoutKey } from "../custom-labs/loaded-labs.ts";
+import { RETIRED_LABS_COMMIT } from "../input/retired-work.ts";
 import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.ts";
 import { assignedExercise } from "../lock/assigned-exercise.ts";
 import { acceptPins } from "../lock/changed-pins.ts";
@@ -8,16 +10,14 @@ import type { Lock } from "../lock/lock-file.ts";
 import { withAssignedStages } from "../project/assigned-stage.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { cliText, joinList } from "../text.ts";
-import { idsExpectedBy, withRetirement } from "./chosen-labs.ts";
 import { type CollectionRules, unplacedFiles } from "./collect.ts";
 import type { GradeOptions } from "./grade-options.ts";
 import { idsMarkedBy } from "./grade-targets.ts";
 import { type Cohort, type Learner, skipTargets, withLooseFiles } from "./learners.ts";
 import { withNestedWork } from "./nested-work.ts";
-import { optionalIds, withoutUntouched } from "./optional-work.ts";
 import { withoutOtherLevels } from "./other-levels.ts";
 
-interface Demands extends Pick<CollectionRules, "required" | "optional" | "isPinned"> {
+interface Demands extends Pick<CollectionRules, "required" | "isPinned"> {
   readonly notices: readonly string[];
   /** Every learner, with the work that the rules apply to. */
   readonly everyone: readonly Learner[];
@@ -31,34 +31,35 @@ export function resolveAssignment({ learners, isClass }: Cohort, options: GradeO
     lockFile === undefined ? exerciseNamed(id) : assignedExercise(id, lockFile.lock, lockFile.path);
   const staged = withAssignedStages(learners, wantedIds(learners, lock, options));
   const chosen = staged.map((learner) => withChosenLabs(learner, options));
-  const optional = optionalIds(chosen, lock, options, terminal).map(assigned);
-  const isRequired = (id: string): boolean => !optional.some((exercise) => exercise.id === id);
-  const found = idsIn(chosen, options).filter(isRequired);
-  const required = requiredIds(found, lock, options).filter(isRequired).map(assigned);
+  const found = idsIn(chosen, options);
+  const required = requiredIds(found, lock, options).map(assigned);
   const asked =
-    lock !== undefined || required.length > 0
-      ? required
-      : [...new Set([...labIds, ...found])].filter(isRequired).map(assigned);
+    lock !== undefined || required.length > 0 ? required : [...new Set([...labIds, ...found])].map(assigned);
   if (isClass) for (const { id } of asked) refuseWithoutKey(id);
-  const placed = chosen.map((learner) => {
-    // Without its marker, a file must not fit a required and an optional lab alike.
-    const marked = looseIdsOf(learner);
-    const exercises = [...asked, ...optional.filter(({ id }) => marked.includes(id))];
-    return withLooseFiles(withNestedWork(learner, [...required, ...optional], labIds), exercises, terminal);
-  });
-  const touched = withoutUntouched(placed, optional, lock);
-  const everyone = lock === undefined ? touched : withoutOtherLevels(touched, lock, terminal);
+  const placed = chosen.map((learner) => withLooseFiles(withNestedWork(learner, required, labIds), asked, terminal));
+  const offered = placed.map((learner) => skipTargets(learner, ({ id = "" }) => isRetired(id)));
+  const everyone = lock === undefined ? offered : withoutOtherLevels(offered, lock, terminal);
   const submitted = new Set(everyone.flatMap(({ targets }) => targets.map(({ id }) => id)));
   const isSubmitted = ({ id }: Exercise): boolean => submitted.has(id);
-  const notices =
-    lockFile === undefined ? [] : acceptPins(lockFile, [...required, ...optional].filter(isSubmitted), terminal);
+  const accepted = lockFile === undefined ? [] : acceptPins(lockFile, required.filter(isSubmitted), terminal);
+  const retired = describeRetiredWork(placed);
   const hasWork = everyone.some(({ targets, problem }) => targets.length > 0 || problem !== undefined);
-  const isEmpty = !hasWork && required.length === 0;
-  if (everyone.length === 0 || (isEmpty && optional.length === 0)) throw nothingFound(everyone, options, terminal);
-  if (isEmpty) terminal.error(`${cliText.onlyOptional()}\n`);
+  if (everyone.length === 0 || (!hasWork && required.length === 0))
+    throw retired === undefined ? nothingFound(everyone, options, terminal) : new InvalidInput(retired);
   const absent = lock === undefined ? absentNames(placed, options) : [];
   if (absent.length > 0) terminal.error(`workbook: ${notHandedOut(absent, options)}\n`);
-  return { notices, everyone, required, optional: optional.filter(isSubmitted), isPinned: lock !== undefined };
+  const notices = retired === undefined ? accepted : [...accepted, retired];
+  return { notices, everyone, required, isPinned: lock !== undefined };
+}
+
+function describeRetiredWork(learners: readonly Learner[]): string | undefined {
+  const found = learners.flatMap((learner) => [
+    ...learner.targets.flatMap(({ id }) => id ?? []),
+    ...looseIdsOf(learner),
+  ]);
+  const ids = [...new Set(found)].filter(isRetired).toSorted();
+  const facts = { ids: joinList(ids), count: ids.length, commit: RETIRED_LABS_COMMIT };
+  return ids.length === 0 ? undefined : cliText.retiredWork(facts);
 }
 
 /** The ids that decide which stage of a project counts. A class without an assignment gets the furthest one. */
@@ -75,9 +76,9 @@ function withChosenLabs(learner: Learner, { labIds }: GradeOptions): Learner {
 }
 
 function requiredIds(found: readonly string[], lock: Lock | undefined, options: GradeOptions): readonly string[] {
-  const { labIds, labNames, isClass } = options;
+  const { labIds, isClass } = options;
   if (lock !== undefined) return Object.keys(lock.labs).filter((id) => labIds.length === 0 || labIds.includes(id));
-  return isClass ? [...new Set([...labNames.flatMap((name) => idsExpectedBy(name, found)), ...found])] : [];
+  return isClass ? [...new Set([...labIds, ...found])] : [];
 }
 
 /** The chosen exercises that any learner's directories or markers name. */
@@ -100,7 +101,7 @@ function absentNames(learners: readonly Learner[], { labNames }: GradeOptions): 
 }
 
 function notHandedOut(names: readonly string[], options: GradeOptions, causes: string = ""): string {
-  return withRetirement(cliText.notHandedOut({ ids: joinList(names), where: placeOf(options), causes }), names);
+  return cliText.notHandedOut({ ids: joinList(names), where: placeOf(options), causes });
 }
 
 function placeOf({ paths }: GradeOptions): string {

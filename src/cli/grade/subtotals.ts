@@ -20,7 +20,7 @@ export interface Subtotal {
   readonly maxPoints: number;
 }
 
-/** In playing order. A retired level counts for the series that it was in, and a chapter's finale alone is no series. */
+/** In playing order. A chapter's finale alone is no series. */
 export function resultsBySeries(labs: readonly GradedLab[]): readonly SeriesResults[] {
   const seriesOf = ({ id }: GradedLab): string => (labOf(id) ?? customLabOf(id)?.lab)?.level?.series ?? "";
   return [...Map.groupBy(labs, seriesOf)]

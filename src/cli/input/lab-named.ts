@@ -3,6 +3,7 @@ import { customLabOf, customLabs, customQuizOf, customQuizzes } from "../custom-
 import { generatedLabOf, problemWithCode } from "./generated-labs.ts";
 import { InvalidInput, type InputLocation } from "../invalid.ts";
 import { closestMatch } from "./closest-match.ts";
+import { refuseRetired } from "./retired-work.ts";
 import { levelsNamed, seriesIdOf } from "./series-named.ts";
 import { cliText, joinList } from "../text.ts";
 
@@ -10,6 +11,7 @@ import { cliText, joinList } from "../text.ts";
 export function labNamed(id: string, location?: InputLocation): Lab {
   const lab = labOf(id) ?? customLabOf(id)?.lab ?? generatedLabOf(id)?.lab;
   if (lab !== undefined) return lab;
+  refuseRetired(id, location);
   if (customQuizOf(id) !== undefined || isChapterQuiz(id))
     throw new InvalidInput(cliText.quizOnlyInFile({ id }), location);
   const levels = levelsNamed(id).map((level) => level.id);

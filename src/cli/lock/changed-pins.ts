@@ -1,6 +1,8 @@
 // What a grade does about pins whose lab or quiz has changed since the lock file was written.
-import { type Exercise, exerciseNamed, matchesPin } from "../assignment/exercise.ts";
+import { COURSE } from "../../cards/course.ts";
+import { type Exercise, exerciseNamed, isNamedBy, matchesPin } from "../assignment/exercise.ts";
 import { labsOptionFor } from "../custom-labs/loaded-labs.ts";
+import { RETIRED_LABS_COMMIT } from "../input/retired-work.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { shellWord } from "../output/printable.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
@@ -28,6 +30,17 @@ export function acceptPins(lockFile: LockFile, exercises: readonly Exercise[], t
   );
   const notice = cliText.pinsAccepted({ file: shownPath(path, terminal.workingDirectory), count: updated.length });
   return [corrected.length === 0 ? notice : `${notice} ${cliText.keyCorrected({ ids: joinList(corrected) })}`];
+}
+
+/** A grade without a required lab would have another total, so the teacher must accept that first. `names` are the values of `--lab`. */
+export function refuseRetiredPins({ path, lock }: LockFile, names: readonly string[], terminal: Terminal): void {
+  const isAsked = (id: string): boolean =>
+    names.length === 0 || names.some((name) => name === COURSE || isNamedBy(id, name.replace(/\/series$/, "")));
+  const ids = Object.keys(lock.retired).filter(isAsked);
+  if (ids.length === 0) return;
+  const command = `${programInvocation(terminal)} lock ${shellWord(shownPath(path, terminal.workingDirectory))}`;
+  const facts = { ids: joinList(ids), count: ids.length, command, commit: RETIRED_LABS_COMMIT };
+  throw new InvalidInput(cliText.retiredPins(facts), { file: path });
 }
 
 /** Undefined if the pin is from no release. */

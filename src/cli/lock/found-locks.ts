@@ -15,7 +15,8 @@ export function readFoundLock({ directory, file }: FoundFile): LockFile {
 /** The ids that it pins, or none if it is damaged. */
 export function idsPinnedBy(found: FoundFile): readonly string[] {
   try {
-    return Object.keys(readFoundLock(found).lock.labs);
+    const { labs, retired } = readFoundLock(found).lock;
+    return Object.keys({ ...labs, ...retired });
   } catch (error) {
     if (error instanceof InvalidInput) return [];
     throw error;

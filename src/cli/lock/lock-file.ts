@@ -7,6 +7,7 @@ import { InvalidInput } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import { LOCK, readText } from "../submission/submission-directory.ts";
 import { cliText } from "../text.ts";
+import { withoutRetiredPins } from "./retired-pins.ts";
 
 export { LOCK };
 
@@ -22,14 +23,14 @@ export interface Policy extends KeyPaths {
   /** Each learner gets different fault schedules. */
   readonly seedPerLearner?: boolean;
   readonly weights?: Weights;
-  /** The ids of the pinned labs that count only for a learner who has solved them. */
-  readonly optional?: readonly string[];
 }
 
 /** The contents of a lock file: the hash of each pinned lab and quiz, by id. */
 export interface Lock extends Policy {
   readonly schema: typeof SCHEMA;
   readonly labs: Readonly<Record<string, unknown>>;
+  /** The pins of required labs that have left the book. The file has them in `labs`. */
+  readonly retired: Readonly<Record<string, unknown>>;
   /** The rule for points when the file was first written. Absent up to release 0.10.0. */
   readonly scoring?: number;
   /** Settings up to release 0.10.0. They affect no grade, and only tell which scores have fallen since. */
@@ -46,11 +47,11 @@ export interface LockFile {
   readonly lock: Lock;
 }
 
-/** A lock file that pins these exercises, after the `earlier` pins. The other fields of `settings` are kept. */
+/** A lock file that pins these exercises, after the `earlier` pins. The other fields of `settings` are kept, apart from `retired`. */
 export function lockText(exercises: readonly Exercise[], settings: Policy, earlier: Lock["labs"] = {}): string {
   const labs = { ...earlier, ...Object.fromEntries(exercises.map(({ id, hash }) => [id, hash])) };
   const head = "schema" in settings ? {} : { schema: SCHEMA, scoring: SCORING };
-  return `${JSON.stringify({ ...head, ...settings, labs }, null, 2)}\n`;
+  return `${JSON.stringify({ ...head, ...settings, retired: undefined, labs }, null, 2)}\n`;
 }
 
 export function readLockFile(path: string): LockFile {
@@ -79,9 +80,8 @@ export function parseLock(text: string, path: string): Lock {
     throw new InvalidInput(cliText.notHandouts(), { file: path });
   refuseBadKeys(lock, path);
   refuseBadSubjects(lock.subjects ?? [], path);
-  refuseBadOptional(lock.optional ?? [], lock, path);
   refuseBadWeights(lock, path);
-  return lock;
+  return withoutRetiredPins(lock);
 }
 
 function refuseBadKeys({ keys = {} }: Lock, file: string): void {
@@ -92,11 +92,6 @@ function refuseBadKeys({ keys = {} }: Lock, file: string): void {
 function refuseBadSubjects(ids: unknown, file: string): void {
   if (Array.isArray(ids) && ids.every((id) => COURSE_PARTS.includes(`${String(id)}/series`))) return;
   throw new InvalidInput(cliText.notSubjects(), { file });
-}
-
-function refuseBadOptional(ids: unknown, { labs }: Lock, file: string): void {
-  if (Array.isArray(ids) && ids.every((id) => typeof id === "string" && Object.hasOwn(labs, id))) return;
-  throw new InvalidInput(cliText.notOptionalIds(), { file });
 }
 
 function refuseBadWeights({ weights = {}, labs }: Lock, file: string): void {

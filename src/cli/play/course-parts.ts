@@ -29,20 +29,19 @@ interface Search {
   readonly playsQuizzes: boolean;
 }
 
-type Parts = Pick<Course, "levels" | "optional" | "quizzes" | "unplayedIds" | "namedLevel">;
+type Parts = Pick<Course, "levels" | "quizzes" | "unplayedIds" | "namedLevel">;
 
-/** Undefined if there is no required level. */
+/** Undefined if there is no level. */
 export function findParts(search: Search, terminal: Terminal): Parts | undefined {
   const targets = findTargets(search, terminal);
-  const levels = levelsWithRole("required", targets, search);
+  const levels = targets.flatMap((target) => toLevel(target, search) ?? []);
   if (levels.length === 0) return undefined;
 
-  const nonLevelIds = countedIds(targets, search.lock).filter((id) => playableLab(id) === undefined);
+  const nonLevelIds = countedIds(targets, search.lock).filter((id) => playableLab(id) === undefined && !isRetired(id));
   const nonLevelTargets = targets.filter(({ id = "" }) => nonLevelIds.includes(id));
   const quizzes = search.playsQuizzes ? nonLevelTargets.flatMap((target) => toQuiz(target, search) ?? []) : [];
   return {
     levels: inPlayingOrder(levels, pinnedIds(search.lock)),
-    optional: levelsWithRole("optional", targets, search),
     quizzes,
     unplayedIds: nonLevelIds.filter((id) => !quizzes.some(({ exercise }) => exercise.id === id)),
     namedLevel: levels.find((level) => level.path === search.namedPath),
@@ -69,24 +68,6 @@ function countedIds(targets: readonly Target[], lock: Lock | undefined): readonl
   return lock === undefined ? [...ids] : pinnedIds(lock).filter((id) => ids.has(id));
 }
 
-type Role = "required" | "optional" | "ignored";
-
-/** The level that the command line names counts as required, so that it is always played. */
-function levelsWithRole(wanted: Role, targets: readonly Target[], search: Search): readonly CourseLevel[] {
-  return targets.flatMap((target) => {
-    const role = target.directory.path === search.namedPath ? "required" : roleOf(target, search.lock);
-    return role === wanted ? (toLevel(target, search) ?? []) : [];
-  });
-}
-
-function roleOf({ id = "", isOptional }: Target, lock: Lock | undefined): Role {
-  if (lock === undefined) return isOptional === true ? "optional" : "required";
-  if (lock.optional?.includes(id) === true) return "optional";
-  if (Object.hasOwn(lock.labs, id)) return "required";
-  // A lab that is not pinned is played too, unless it is retired, which means removed from the book.
-  return isRetired(id) ? "ignored" : "required";
-}
-
 /** The lab with this id, if it is played as a level. Projects, incidents and exam papers have commands of their own. */
 export function playableLab(id: string): Exercise | undefined {
   const isIncidentOrExam = familyOf(id) !== undefined;
@@ -104,7 +85,6 @@ function toLevel(target: Target, search: Search): CourseLevel | undefined {
     exercise,
     lab: exercise.lab,
     path: target.directory.path,
-    isOptional: roleOf(target, search.lock) === "optional",
     read,
   };
 }

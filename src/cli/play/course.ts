@@ -20,7 +20,6 @@ export interface CourseLevel {
   readonly exercise: Exercise;
   readonly lab: Lab;
   readonly path: string;
-  readonly isOptional: boolean;
   /** Reads the answer from disk. While the content is unchanged, it returns the same object. */
   readonly read: () => Work | InvalidInput;
 }
@@ -41,10 +40,8 @@ export type CoursePart = CourseLevel | CourseQuiz;
 export interface Course {
   /** The top directory. */
   readonly root: string;
-  /** The labs that a grade requires, even those that have since been removed from the book. */
+  /** The labs that a grade requires. */
   readonly levels: readonly CourseLevel[];
-  /** The labs that count only once they are solved. They are not played in turn. */
-  readonly optional: readonly CourseLevel[];
   /** The quizzes that a grade requires. Empty for a command that ignores quizzes, such as `workbook hint`. */
   readonly quizzes: readonly CourseQuiz[];
   /** The ids of the required exercises that are in none of these lists, such as a project. */

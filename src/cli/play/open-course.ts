@@ -8,6 +8,7 @@ import { dirname, join, resolve } from "node:path";
 import { exerciseOf } from "../assignment/exercise.ts";
 import { ASSIGNED_LABS, loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
+import { refuseRetired } from "../input/retired-work.ts";
 import { InvalidInput } from "../invalid.ts";
 import { isPinRefused } from "../lock/changed-pins.ts";
 import { LOCK, type Lock, readLock } from "../lock/lock-file.ts";
@@ -76,6 +77,7 @@ function locateCourse(path: string): CourseLocation | undefined {
   const id = exerciseIdIn(path);
   const hasOwnLockFile = existsSync(join(path, LOCK));
   if (id === undefined) return { root: path, isWholeAssignment: hasOwnLockFile };
+  refuseRetired(id, { file: path });
   if (playableLab(id) === undefined) return undefined;
   // A single lab is played as a part of the assignment around it, if there is one.
   const assignment = findAssignmentAround(path, id);
@@ -102,13 +104,12 @@ export function isLabDirectory(path: string): boolean {
 }
 
 function settingsOf(lock: Lock | undefined): Pick<Course, "outdatedPins" | "subjects" | "hidesAnswers"> {
-  const requiredIds = pinnedIds(lock).filter((id) => lock?.optional?.includes(id) !== true);
-  const outdatedPins = requiredIds.filter((id) => {
+  const refusedPins = pinnedIds(lock).filter((id) => {
     const exercise = exerciseOf(id);
     return exercise !== undefined && lock !== undefined && isPinRefused(exercise, lock);
   });
   return {
-    outdatedPins,
+    outdatedPins: [...refusedPins, ...Object.keys(lock?.retired ?? {})],
     subjects: lock?.subjects ?? [],
     hidesAnswers: lock?.hideAnswers === true,
   };

@@ -115,7 +115,7 @@ function printHintsOf(course: Course, level: CourseLevel, count: number, termina
 /** Grades every level and quiz, and lists them with their results. */
 export function printList(course: Course, terminal: Terminal): Promise<number> {
   return withSimulators(terminal, async () => {
-    await waitFor(gradeLevels(course, [...course.levels, ...course.optional]), terminal);
+    await waitFor(gradeLevels(course, course.levels), terminal);
     await gradeQuizzes(course, terminal);
     warnOfStoppedSimulations(course, terminal);
     const style = styleOf(terminal);

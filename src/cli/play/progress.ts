@@ -32,16 +32,12 @@ export function statusOf(course: Course, level: CourseLevel): PartStatus {
   return work.isAttempted ? (cachedVerdict(course, level, work)?.kind ?? "unknown") : "untouched";
 }
 
-/**
- * Returns the first unsolved level, grading as many as that takes. It begins after `last`, and wraps around. If all are
- * solved, it grades the optional ones too.
- */
+/** Returns the first unsolved level, grading as many as that takes. It begins after `last`, and wraps around. */
 export async function gradeUntilUnsolved(course: Course, last?: CourseLevel): Promise<CourseLevel | undefined> {
   for (const level of levelsAfter(course, last)) {
     await gradeLevels(course, [level]);
     if (statusOf(course, level) !== "solved") return level;
   }
-  await gradeLevels(course, course.optional);
   return undefined;
 }
 

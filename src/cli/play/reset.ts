@@ -3,7 +3,6 @@ import { existsSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { hintsWithoutAnswers } from "../assignment/hints-file.ts";
-import { markAsOptional } from "../assignment/scoring-notes.ts";
 import type { Files } from "../assignment/write-files.ts";
 import { shownPath } from "../invalid.ts";
 import { HINTS, TASK } from "../submission/submission-directory.ts";
@@ -50,10 +49,8 @@ export function handedOutFiles(
   const labsPath = relative(level.path, resolve(workingDirectory, customLabsDirectory)).replaceAll(sep, "/");
   const isSolution = false;
   const files = exerciseFiles(level.exercise, isSolution, labsPath);
-  // These settings each replace some of the files by another version.
   return {
     ...files,
     ...(hidesAnswers ? hintsWithoutAnswers(level.exercise) : {}),
-    ...(level.isOptional ? markAsOptional(files) : {}),
   };
 }

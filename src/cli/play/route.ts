@@ -23,13 +23,12 @@ export function findUnsolvedPart(course: Course, last?: CoursePart): CoursePart 
   return partsAfter(course, last).find((part) => statusOfPart(course, part) !== "solved");
 }
 
-/** Like `findUnsolvedPart`, but grades each part on the way. If all are solved, it grades the optional levels too. */
+/** Like `findUnsolvedPart`, but grades each part on the way. */
 export async function gradeUntilUnsolvedPart(course: Course, last?: CoursePart): Promise<CoursePart | undefined> {
   for (const part of partsAfter(course, last)) {
     await (isLevel(part) ? gradeLevels(course, [part]) : gradeFilledQuiz(course, part));
     if (statusOfPart(course, part) !== "solved") return part;
   }
-  await gradeLevels(course, course.optional);
   return undefined;
 }
 

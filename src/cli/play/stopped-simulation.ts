@@ -23,7 +23,7 @@ export function warnOfStoppedSimulations(
   terminal: Terminal,
   { except }: { readonly except?: CourseLevel } = {},
 ): void {
-  for (const level of [...course.levels, ...course.optional]) {
+  for (const level of course.levels) {
     if (level === except) continue;
     const work = level.read();
     const verdict = work instanceof InvalidInput ? undefined : cachedVerdict(course, level, work);

@@ -7,7 +7,7 @@ import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
-import { type ImportFile, type ImportOptions, maximumIn, requiredPoints, scoresOf } from "./lms-scores.ts";
+import { type ImportFile, type ImportOptions, maximumIn, scoresOf } from "./lms-scores.ts";
 
 /** Canvas takes every column after `Section` as an assignment. Only some accounts accept `LastName,FirstName` in place of `Student`. */
 const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
@@ -29,7 +29,7 @@ export function canvas(options: ImportOptions, terminal: Terminal): (document: G
     const scores = scoresOf(document, roster, { ...options, heading: column, maximum }, terminal);
     const text = csvText([
       ["Student", "ID", ...COPIED, heading],
-      ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? requiredPoints(document) ?? ""],
+      ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? document.learners?.[0]?.maxPoints ?? ""],
       ...scores.map(({ row, score }) => [
         row.person,
         row.directory,

@@ -1,11 +1,5 @@
 import { sumOfPoints } from "../assignment/weights.ts";
-import {
-  noteOptionalWork,
-  noticesOf,
-  type GradedLab,
-  type GradeDocument,
-  reviewFlags,
-} from "../grade/grade-document.ts";
+import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import { joinClauses, joinList, reportText } from "../text.ts";
@@ -23,12 +17,8 @@ export function csvWithSubtotals(document: GradeDocument): string {
   return gradebook(document, resultsBySeries(document.labs));
 }
 
-function gradebook(
-  { labs, invalid, learners, optional = [] }: GradeDocument,
-  series: readonly SeriesResults[],
-): string {
-  const required = new Set(labs.map(({ id }) => id).filter((id) => !optional.includes(id)));
-  const ids = [...[...required].toSorted(), ...optional.toSorted()];
+function gradebook({ labs, invalid, learners }: GradeDocument, series: readonly SeriesResults[]): string {
+  const ids = [...new Set(labs.map(({ id }) => id))].toSorted();
   const people = learners ?? [{ name: labs[0]?.learner ?? invalid[0]?.learner, details: {}, maxPoints: undefined }];
   const headings = Object.keys(people[0]?.details ?? {});
   const byLearner = Map.groupBy(labs, ({ learner }) => learner);
@@ -37,7 +27,6 @@ function gradebook(
     const results = byLearner.get(name) ?? [];
     const byId = Map.groupBy(results, ({ id }) => id);
     const notes = [
-      ...noteOptionalWork(results, optional),
       ...results.flatMap(noteOn),
       ...results.flatMap(reviewFlags),
       ...results.flatMap(noticesOf),
@@ -46,7 +35,7 @@ function gradebook(
     return [
       name ?? "",
       ...Object.values<string>(details),
-      ...ids.map((id) => (required.has(id) || byId.has(id) ? pointsOf(byId.get(id) ?? []) : "")),
+      ...ids.map((id) => pointsOf(byId.get(id) ?? [])),
       pointsOf(results),
       maxPoints ?? sum(results, "maxPoints"),
       joinClauses(notes),

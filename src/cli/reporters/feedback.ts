@@ -1,7 +1,7 @@
 // The feedback for each learner of a class. It has only that learner's results, and none of the notes for the teacher.
 import { join, resolve } from "node:path";
 import { sumOfPoints } from "../assignment/weights.ts";
-import { type GradeDocument, type InvalidSubmission, noteOptionalWork } from "../grade/grade-document.ts";
+import type { GradeDocument, InvalidSubmission } from "../grade/grade-document.ts";
 import { inPlayingOrder } from "../grade/playing-order.ts";
 import { knownPoints } from "../grade/too-slow.ts";
 import { formatLocation, InvalidInput } from "../invalid.ts";
@@ -32,12 +32,7 @@ export function feedbackFiles(directory: string | undefined, terminal: Terminal)
 }
 
 /** The total, then each lab's checks or errors, then the errors that belong to no single lab. */
-export function feedbackByLearner({
-  learners,
-  labs,
-  invalid,
-  optional = [],
-}: GradeDocument): ReadonlyMap<string, string> {
+export function feedbackByLearner({ learners, labs, invalid }: GradeDocument): ReadonlyMap<string, string> {
   const results = Map.groupBy(inPlayingOrder(labs), ({ learner = "" }) => learner);
   const errors = Map.groupBy(invalid, ({ learner = "" }) => learner);
   const people =
@@ -54,7 +49,7 @@ export function feedbackByLearner({
         return rival === undefined ? lab : undefined;
       });
       const blocks = [
-        [total, ...noteOptionalWork(own, optional), ""].join("\n"),
+        `${total}\n`,
         ...own.map((lab) => prettyLab(lab) + (unread.get(lab) ?? []).map((error) => `  ${errorLine(error)}`).join("")),
         ...(unread.get(undefined) ?? []).map(errorLine),
       ];

@@ -1,5 +1,5 @@
 // What the gradebooks for Canvas and Moodle share: a score for each learner whose work was read and graded.
-import { roundedPoints, sumOfPoints } from "../assignment/weights.ts";
+import { roundedPoints } from "../assignment/weights.ts";
 import { type GradedLab, type GradeDocument, type InvalidSubmission, reviewFlags } from "../grade/grade-document.ts";
 import type { Roster, RosterEntry } from "../grade/roster.ts";
 import { isUntouchedWork } from "../grade/untouched-work.ts";
@@ -64,12 +64,11 @@ export function scoresOf(
   for (const lab of labs)
     for (const value of reviewFlags(lab))
       error(`workbook: ${printable(reportText.labeled({ label: lab.learner ?? "", value }))}\n`);
-  // Optional work raises a learner's own maximum, but a column has one for all.
-  const to = column.maximum ?? requiredPoints(document) ?? 0;
-  const factorOf = (from: number): number => (from === 0 || to === 0 ? 1 : to / from);
-  for (const from of new Set(learners.map(({ maxPoints }) => maxPoints)))
-    if (factorOf(from) !== 1) error(`${cliText.scaledPoints({ count: from, to })}\n`);
-  const totals = new Map(learners.map(({ name, points, maxPoints }) => [name, points * factorOf(maxPoints)]));
+  const from = learners[0]?.maxPoints ?? 0;
+  const to = column.maximum ?? from;
+  const factor = from === 0 || to === 0 ? 1 : to / from;
+  if (factor !== 1) error(`${cliText.scaledPoints({ count: from, to })}\n`);
+  const totals = new Map(learners.map(({ name, points }) => [name, points * factor]));
   const results = Map.groupBy(labs, ({ learner }) => learner);
   const errors = Map.groupBy(invalid, ({ learner }) => learner);
   return roster.rows.flatMap((row) => {
@@ -111,12 +110,6 @@ function conflictWith(grade: string, score: number, { lowersGrades }: GradeColum
   const number = numberIn(grade);
   if (number === undefined) return cliText["noRow.notANumber"]({ grade, score });
   return score < number ? cliText["noRow.lower"]({ grade, score }) : undefined;
-}
-
-/** What the work is worth without the optional labs. */
-export function requiredPoints({ learners: [first] = [], labs, optional = [] }: GradeDocument): number | undefined {
-  const extra = labs.filter(({ id, learner }) => learner === first?.name && optional.includes(id));
-  return first && sumOfPoints([first.maxPoints, ...extra.map(({ maxPoints }) => -maxPoints)]);
 }
 
 /** An assignment without points has no maximum. */

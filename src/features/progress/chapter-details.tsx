@@ -68,7 +68,6 @@ function Item({ lab, page }: { readonly lab: ReportedLab; readonly page: BookPag
     <li data-lab={lab.id}>
       <Link to={pathOfLab(openLevel ?? lab, page)}>{lab.title}</Link>
       {lab.placement === "practice" ? <small>{progressText.optional()}</small> : null}
-      {lab.placement === "index" ? <small>{progressText.retired()}</small> : null}
       <span>
         {lab.levels === undefined ? <LabState result={resultOf(progress, lab)} /> : <SeriesState series={lab} />}
       </span>

@@ -47,11 +47,7 @@ function titleOf({ id, browser }: MergeChoice): string {
   const chapter = pages.find((candidate) => playgroundOf(candidate.id) === id);
   if (chapter !== undefined) return progressText.chapterCluster({ chapter: chapter.title });
   const title =
-    (
-      browser.paper ??
-      ifReadable(incidentStore.find(id)) ??
-      [...course.labs, ...course.retired].find((lab) => lab.id === id)
-    )?.title ?? id;
+    (browser.paper ?? ifReadable(incidentStore.find(id)) ?? course.labs.find((lab) => lab.id === id))?.title ?? id;
   // The files of a stage belong to its project, which has no conflicts.
   const isStage = id.startsWith("project/") || browser.cluster?.moment.project !== undefined;
   return isStage ? progressText.stageCluster({ title }) : title;

@@ -2,6 +2,7 @@ import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
 import { seriesText } from "../../text/series.ts";
 import { book } from "../../ui/contents/contents.ts";
+import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
 import { useProgress } from "../../ui/use-progress.ts";
 import { ChapterList, furtherGroups, type PageGroup } from "./chapter-list.tsx";
 import { Standing, useCurrentPart } from "./standing.tsx";
@@ -10,6 +11,8 @@ import { progressText } from "./text/progress.ts";
 import { useAllLabs } from "./use-all-labs.ts";
 import { useDueCount } from "./use-summary.ts";
 import "./progress.css";
+
+const EarlierWork = lazyComponent(async () => (await import("./earlier/earlier-work.tsx")).EarlierWork);
 
 /** What is left of the learner's part and of the nine subjects, their results in the other parts, and backups. */
 export function ProgressScreen(): ReactNode {
@@ -46,6 +49,7 @@ export function ProgressScreen(): ReactNode {
         <summary>{progressText.otherParts()}</summary>
         {others.map(listOf)}
       </details>
+      <EarlierWork />
       <Backups />
     </main>
   );

@@ -1,16 +1,14 @@
 import { useEffect, useState } from "react";
 import { CUSTOM_LABS_FILE, fetchCustomLabs } from "../../runtime/protocol/custom-labs.ts";
 import type { ListedLab } from "../../ui/contents/book.ts";
-import { labItems, retiredLabsIn } from "../../ui/contents/course.ts";
+import { labItems } from "../../ui/contents/course.ts";
 import { groupSeries, type LabItem } from "../../ui/contents/series.ts";
 import { SITE_ROOT } from "../../ui/site-root.ts";
-import { useProgress } from "../../ui/use-progress.ts";
 
 export type ReportedLab = LabItem<Omit<ListedLab, "difficulty">>;
 
-/** The book's labs that this learner sees, and the teacher's once they have loaded. A series is one item. */
+/** The book's labs, and the teacher's once they have loaded. A series is one item. */
 export function useAllLabs(): readonly ReportedLab[] {
-  const { progress } = useProgress();
   const [custom, setCustom] = useState<readonly ReportedLab[]>([]);
   useEffect(() => {
     fetchCustomLabs(SITE_ROOT + CUSTOM_LABS_FILE)
@@ -27,5 +25,5 @@ export function useAllLabs(): readonly ReportedLab[] {
       )
       .catch(() => undefined);
   }, []);
-  return [...groupSeries(custom), ...labItems, ...retiredLabsIn(progress)];
+  return [...groupSeries(custom), ...labItems];
 }

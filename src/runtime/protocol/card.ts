@@ -43,8 +43,6 @@ export type TitledPath = Readonly<Record<"title" | "path", string>>;
 export interface LabLinks {
   /** The next lab on its subject. */
   readonly nextLab?: TitledPath;
-  /** The lab or page that takes the place of a retired lab. */
-  readonly replacement?: TitledPath;
   /** For a level, the interview question that its series ends with. */
   readonly question?: string | undefined;
   /** For a level, the name of its series, such as "Probes". */
@@ -113,8 +111,6 @@ export interface BenchCard extends LabCard, LabLinks {
 export interface LevelCard extends Level {
   /** The whole series, in order. */
   readonly levels: readonly ListedLevel[];
-  /** The ids of the levels that the series has retired. A learner may have work on them. */
-  readonly retired?: readonly string[];
   /** The address of the text that explains it, without the site's base. */
   readonly explainedAt?: string;
 }

@@ -1,5 +1,5 @@
 // The list of all labs and questions with their pages, which `src/ui/contents/course.ts` reads.
-import { chapterIdOf, isRetired, type Lab, labs, pointsOf, quizzes, titleOf, type Words } from "@workbook/labs";
+import { chapterIdOf, type Lab, labs, pointsOf, quizzes, titleOf, type Words } from "@workbook/labs";
 import type { CourseExercises, ListedLab } from "../../ui/contents/book.ts";
 import type { Page } from "./book.ts";
 import { difficultyOf, minutesForLab } from "../../cards/estimates.ts";
@@ -52,8 +52,7 @@ export function makeCourse(pages: readonly Page[], words: Words): CourseExercise
     return shown.length === 0 ? [] : [[page.id, shown.map(({ chapter, item }) => `${chapter}/${item.id}`)] as const];
   });
   return {
-    labs: listed.filter(({ id }) => !isRetired(id)),
-    retired: listed.filter(({ id }) => isRetired(id)),
+    labs: listed,
     questions: Object.fromEntries(questions),
     furtherQuestions: unplacedQuestions(pages, quizzes).map(({ chapter, item }) => `${chapter}/${item.id}`),
   };

@@ -1,7 +1,7 @@
 // The data of /questions/, from docs/questions.
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { isRetired, labOf, labs, type QuestionRun, titleOf, type Words } from "@workbook/labs";
+import { labOf, labs, type QuestionRun, titleOf, type Words } from "@workbook/labs";
 import {
   type ChapterFigure,
   DISPROOFS,
@@ -66,7 +66,7 @@ export function listSubjects(groups: readonly QuestionGroup[]): readonly Subject
 function subjectAfter(chapter: string, pages: readonly Page[]): LinkedQuestion["next"] {
   const subject = SUBJECTS.find((_, index) => SUBJECTS[index - 1] === chapter);
   const page = pages.find(({ id }) => id === subject);
-  const first = labs.find(({ id, level }) => level?.series === subject && level?.number === 1 && !isRetired(id));
+  const first = labs.find(({ level }) => level?.series === subject && level?.number === 1);
   // A title such as "Pods: what containers share" begins with the name of its subject.
   return page && first && { title: page.title.replace(/[:\uff1a].*/, ""), path: page.path, firstLevel: first.id };
 }

@@ -1,18 +1,25 @@
 // Where a lab leads: an offered one to the next lab on its subject, and a retired one to its replacement.
-import { BOOK_PROJECT, chapterIdOf, replacementOf } from "@workbook/labs";
+import { BOOK_PROJECT, chapterIdOf, replacementOf, RETIRED_IDS } from "@workbook/labs";
 import { anchorOf, type LabLinks, type TitledPath } from "../../runtime/protocol/card.ts";
 import type { ListedLab } from "../../ui/contents/book.ts";
 import type { Page } from "./book.ts";
 
 /** `offered` is in reading order. */
 export function linksOfLab(id: string, offered: readonly ListedLab[], pages: readonly Page[]): LabLinks {
-  const replacement = replacementOf(id);
-  if (replacement === undefined) {
-    const next = findNext(id, offered);
-    return next === undefined ? {} : { nextLab: linkToLab(next, pages) };
-  }
-  const lab = offered.find((candidate) => candidate.id === replacement);
-  return { replacement: lab === undefined ? linkToPage(replacement, pages) : linkToLab(lab, pages) };
+  const next = findNext(id, offered);
+  return next === undefined ? {} : { nextLab: linkToLab(next, pages) };
+}
+
+/** The lab or page that takes the place of each retired lab, by its id. */
+export function linkReplacements(
+  offered: readonly ListedLab[],
+  pages: readonly Page[],
+): Readonly<Record<string, TitledPath>> {
+  const linkTo = (replacement: string): TitledPath => {
+    const lab = offered.find(({ id }) => id === replacement);
+    return lab === undefined ? linkToPage(replacement, pages) : linkToLab(lab, pages);
+  };
+  return Object.fromEntries(RETIRED_IDS.map((id) => [id, linkTo(replacementOf(id) ?? "")]));
 }
 
 /** The title of the series' chapter, up to its colon. */

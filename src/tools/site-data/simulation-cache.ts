@@ -2,7 +2,7 @@
 import { createHash, hash } from "node:crypto";
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { demonstrationsOf, directoryOf, type Lab, type QuestionRun } from "@workbook/labs";
+import { demonstrationsOf, type Lab, type QuestionRun } from "@workbook/labs";
 import { removePath } from "../../disk/files.mjs";
 import { ROOT, writeCache } from "../../lab-files/chapters.ts";
 
@@ -36,7 +36,7 @@ export function simulationOfLab(lab: Lab): Simulation & { readonly kind: "lab" }
 /** A level may open with a test run, which also depends on its faults and checks. */
 function readLevelSources({ id, level }: Lab): readonly string[] {
   if (level === undefined) return [];
-  const directory = join(ROOT, directoryOf(id));
+  const directory = join(ROOT, "labs/chapters", id);
   return [join(directory, ".."), directory].flatMap((parent) =>
     readdirSync(parent)
       .filter((name) => name === "lab.yaml" || name.endsWith(".ts"))
@@ -84,7 +84,7 @@ function digestOfCode(): string {
 export function listCode(module: string = "simulations.ts"): readonly string[] {
   const packages = globSync(["{engine,labs}/**/*.{ts,json}", "package-lock.json"], {
     cwd: ROOT,
-    exclude: ["**/node_modules", "labs/chapters", "labs/retired"],
+    exclude: ["**/node_modules", "labs/chapters"],
   }).filter((path) => !path.endsWith(".test.ts"));
   const imported = new Set([join(import.meta.dirname, module)]);
   // The loop also visits the files that it adds.

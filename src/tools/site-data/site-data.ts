@@ -1,5 +1,5 @@
 // Computes all the data that the site's pages need, for one language.
-import { hashOf, isRetired, labOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
+import { hashOf, labOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
 import { translationOf } from "../../lab-files/translation.ts";
 import { openEdition } from "../../translations/edition.ts";
 import type { Book } from "../../ui/contents/book.ts";
@@ -27,7 +27,7 @@ import { readManual } from "./manual.ts";
 import { forwardHeadings, listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
 import { linkSection } from "./lessons.ts";
-import { linksOfLab, nameOfSeries } from "./lab-links.ts";
+import { linkReplacements, linksOfLab, nameOfSeries } from "./lab-links.ts";
 import { makeQuestionIndex } from "./question-index.ts";
 import { makePlaygrounds } from "./playground-cards.ts";
 import { sourceDirOf } from "../site/site-languages.ts";
@@ -97,6 +97,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     { name: "source-project.json", data: { ...readApplication(siteDir), "README.md": readme.text } },
     { name: "book.json", data: book },
     { name: "labs.json", data: course },
+    { name: "replacements.json", data: linkReplacements(course.labs, pages) },
     { name: "question-index.json", data: makeQuestionIndex(pages) },
     { name: "replay-text.json", data: replayTextIn(words) },
     { name: "tiles.json", data: makeTiles(readSelection(siteDir), explorables, book.parts) },
@@ -194,7 +195,7 @@ function makeOverviews(
   const pages = readPages(sourceDir);
   const notes = makeNotes(readClaims(sourceDir), {
     pages,
-    labs: labs.filter(({ id }) => !isRetired(id)),
+    labs,
     quizzes,
     english: readClaims(siteDir),
     titleOf: (id) => titleOf(id, words),

@@ -35,7 +35,6 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   ],
   [/^labs\/chapters\/([^/]+\/[^/]+)\/.*/, ["labs/chapters/$1/"]],
   [/^labs\/chapters\/([^/]+)\/.*/, ["labs/chapters/$1/"]],
-  [/^labs\/retired\/([^/]+\/[^/]+)\/.*/, ["labs/retired/$1/"]],
   [/^labs\/(checks|grading|scenario)\/.*/, ["labs/$1/", "test/labs/labs.test", "labs/chapters/probes/"]],
   [/^labs\/(kinds\/incidents|kinds\/exams|templating)\/.*/, ["labs/$1/", "test/labs/labs.test", "test/templating/"]],
   [/^labs\/(project|kinds\/year)\/.*/, ["labs/$1/", "test/labs/labs.test", "test/tea-shop/"]],

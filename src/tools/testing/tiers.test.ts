@@ -23,7 +23,6 @@ test.each([
   ["test/new/new.test.ts", "ci"],
   ["engine/api/new.slow.test.ts", "all"],
   ["test/sessions/new.slow.test.tsx", "all"],
-  ["labs/retired/probes/old/verdicts.txt", "all"],
 ])("%s is in the tier %s", (file, tier) => {
   expect(tierOf(file)).toBe(tier);
 });

@@ -12,7 +12,6 @@ const CENTRAL_CHAPTERS = "{components,etcd,pods,cni,ip-classes,load-balancing,pr
 /** The first glob that matches a file gives its tier. A file that matches none is in the main tier. */
 export const PATHS: readonly (readonly [string, Tier])[] = [
   ["**/*.slow.test.{ts,tsx}", "all"],
-  ["labs/retired/**", "all"],
   [`labs/chapters/${CENTRAL_CHAPTERS}/**`, "main"],
   [`docs/book/${CENTRAL_CHAPTERS}.mdx`, "main"],
   ["{test/labs/blind-play,src/tools/worker/size-budget}.test.ts", "ci"],
@@ -26,7 +25,7 @@ export const TAGS: Readonly<Record<Tier, string>> = { main: "@main", ci: "@main|
 export const MODULE_FILES = "{engine,labs,src,test}/**/*.test.{ts,tsx}";
 
 /** Each lab and each chapter counts as a test file: see `vitest.config.mts`. */
-export const CONTENT_FILES: readonly string[] = ["labs/{chapters,retired}/*/*/verdicts.txt", "docs/book/*.mdx"];
+export const CONTENT_FILES: readonly string[] = ["labs/chapters/*/*/verdicts.txt", "docs/book/*.mdx"];
 
 /** The files of `npm test` that are skipped on Windows. */
 export const NEED_UNIX_SHELL: readonly string[] = [

@@ -55,6 +55,7 @@ export function chapterName({ order, title }: { readonly order?: number; readonl
 }
 
 export const LAB_INDEX_PATH = "/labs/";
+export const PROGRESS_PATH = "/progress/";
 
 export const DIFFICULTIES = ["easy", "medium", "hard"] as const;
 
@@ -65,7 +66,7 @@ export interface ListedLab {
   readonly points: number;
   /** The page that teaches its subject. */
   readonly page: string;
-  /** Whether it is in that page's text, under its "More practice", or on no page, as a retired lab is. */
+  /** Whether it is in that page's text, under its "More practice", or on no page. */
   readonly placement: "lesson" | "practice" | "index";
   readonly minutes: number;
   readonly difficulty: (typeof DIFFICULTIES)[number];
@@ -97,9 +98,8 @@ export interface ListedQuestion {
 
 /** What the build knows of all labs and quizzes. */
 export interface CourseExercises {
-  /** Those that are offered, in reading order. */
+  /** In reading order. */
   readonly labs: readonly ListedLab[];
-  readonly retired: readonly ListedLab[];
   /** The ids of the questions that each page shows. */
   readonly questions: Readonly<Record<string, readonly string[]>>;
   /** The ids of the questions that only the index of labs shows. */

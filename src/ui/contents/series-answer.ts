@@ -7,7 +7,7 @@ export interface LevelRule {
   readonly rule: string;
 }
 
-/** Each series among these labs, with its levels in order, and without the retired ones. */
+/** Each series among these labs, with its levels in order. */
 export function listRules(
   cards: readonly BenchCard[],
 ): readonly Readonly<{ id: string; levels: readonly LevelRule[] }>[] {

@@ -12,11 +12,11 @@ interface Props {
   readonly isGrading: boolean;
 }
 
-/** Saves the work on all levels of a series in one file. An assignment may require those that have been retired. */
-export function DownloadSeries({ level: { series, levels, retired = [] }, isGrading }: Props): ReactNode {
+/** Saves the work on all levels of a series in one file. */
+export function DownloadSeries({ level: { series, levels }, isGrading }: Props): ReactNode {
   const { progress } = useProgress();
   const [hasFailed, setFailed] = useState(false);
-  const begun = [...levels.map(({ id }) => id), ...retired].filter((id) => progress.labs[id] !== undefined);
+  const begun = levels.map(({ id }) => id).filter((id) => progress.labs[id] !== undefined);
   const save = async (): Promise<void> => {
     const cards = await Promise.all(begun.map((id) => loadBenchCard(id))).catch(() => undefined);
     setFailed(cards === undefined);

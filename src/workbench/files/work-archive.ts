@@ -5,7 +5,8 @@ import type { LabCard } from "../../runtime/protocol/card.ts";
 
 type VersionedLab = Pick<LabCard, "id" | "version">;
 
-export type ArchivedWork = readonly [lab: VersionedLab, work: Submission];
+/** With a `directory`, the work is a spare copy, which has no marker and which a grade therefore ignores. */
+export type ArchivedWork = readonly [lab: VersionedLab, work: Submission, directory?: string];
 
 /** A zip file from Unix (3) has the mode in the upper half of the attributes. */
 const EXECUTABLE: ZipAttributes = { os: 3, attrs: 0o100_755 * 2 ** 16 };
@@ -19,18 +20,21 @@ export function combinedArchive(all: readonly ArchivedWork[]): Uint8Array<ArrayB
   return new Uint8Array(zipSync(Object.fromEntries(all.flatMap(entriesOf))));
 }
 
-function entriesOf([{ id, version }, { files, answers, commands }]: ArchivedWork): readonly [string, ZippableFile][] {
+function entriesOf([{ id, version }, { files, answers, commands }, directory]: ArchivedWork): readonly [
+  string,
+  ZippableFile,
+][] {
   // A value in JSON is also valid YAML.
   const answerLines = Object.entries(answers).map(([question, answer]) => `${question}: ${JSON.stringify(answer)}\n`);
   const texts = {
     ...files,
     // The command line recognizes a download by exactly these two lines.
-    "workbook.yaml": `lab: ${id}\nversion: ${version}\n`,
+    ...(directory === undefined ? { "workbook.yaml": `lab: ${id}\nversion: ${version}\n` } : {}),
     ...(answerLines.length === 0 ? {} : { "answers.yaml": answerLines.join("") }),
     ...(commands.length === 0 ? {} : { "commands.sh": `${commands.join("\n")}\n` }),
   };
   return Object.entries(texts).map(([name, text]): [string, ZippableFile] => [
-    `${id}/${name}`,
+    `${directory ?? id}/${name}`,
     [Uint8Array.from(utf8(text)), text.startsWith("#!") ? EXECUTABLE : {}],
   ]);
 }

@@ -1,7 +1,7 @@
 // Each chapter's quiz-evidence.json, and `evidence` in each lab's cases.yaml, say what confirms each key, apart from the engine.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { directoryOf, labOf, labs, quizzes, variantsOf } from "@workbook/labs";
+import { labOf, labs, quizzes, variantsOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { casesOf } from "../../../labs/verify/cases.ts";
 import { cellsAt } from "./cells.ts";
@@ -37,7 +37,7 @@ const quizFiles = quizzes.map(({ chapter, items }) => {
 const predictionFiles = labs
   .filter(({ predictions }) => predictions.length > 0)
   .map((lab) => ({
-    file: `${directoryOf(lab.id)}/cases.yaml`,
+    file: `labs/chapters/${lab.id}/cases.yaml`,
     keys: lab.predictions.map(({ id }) => ({ id, parts: partsOf(`${lab.id}:${id}`) })),
     evidence: casesOf(lab).evidence ?? {},
   }));

@@ -5,7 +5,7 @@ import { allWords } from "../../custom-labs/loaded-labs.ts";
 import { printable } from "../../output/printable.ts";
 import { playText } from "../../text.ts";
 import { type Course, type CoursePart, type CourseQuiz, groupOf } from "../course.ts";
-import { type PartStatus, statusOf } from "../progress.ts";
+import type { PartStatus } from "../progress.ts";
 import { partsOf, statusOfPart } from "../route.ts";
 import { type Lines, paint, type TerminalStyle } from "../style.ts";
 import { ARROW, mark } from "./marks.ts";
@@ -43,19 +43,14 @@ export function titleOfGroup(group: string): string {
   return printable(chapterOf(chapterId) === undefined ? chapterId : titleOf(chapterId, allWords()));
 }
 
-/**
- * Lists what a grade counts besides the required levels: these `quizzes`, exercises that are not played here (such as a
- * project), and the optional levels that are solved.
- */
+/** Lists what a grade counts besides the levels: these `quizzes`, and exercises that are not played here, such as a project. */
 export function alsoCountedLines(course: Course, style: TerminalStyle, quizzes: readonly CourseQuiz[] = []): Lines {
   const lineOf = (sign: string, id: string): string =>
     `  ${sign} ${printable(exerciseOf(id)?.title ?? id)}  ${paint(`(${printable(id)})`, "dim", style)}`;
-  const solvedOptional = course.optional.filter((level) => statusOf(course, level) === "solved");
   const lines = [
     ...quizzes.map((quiz) => lineOf(mark(statusOfPart(course, quiz), style), quiz.exercise.id)),
     // Only `workbook grade` can tell whether these are solved, so they get a neutral dot.
     ...course.unplayedIds.map((id) => lineOf("·", id)),
-    ...solvedOptional.map(({ lab }) => lineOf(mark("solved", style), lab.id)),
   ];
   return lines.length === 0 ? [] : [paint(playText.alsoCounted(), "bold", style), ...lines];
 }

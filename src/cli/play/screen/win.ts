@@ -1,6 +1,6 @@
 // Builds the reply to a solved level: what it taught, what it simplified, and what comes next. `card.words` has the
 // lab's texts, and `lab.level` its place in a series, if it is in one.
-import { isRetired, type Lab, labOf, pointsOf } from "@workbook/labs";
+import { type Lab, labOf, pointsOf } from "@workbook/labs";
 import { benchCard } from "../../../cards/lab-cards.ts";
 import { listLessons } from "../../../features/lab/model/lessons.ts";
 import { levelText } from "../../../features/lab/text/level.ts";
@@ -35,9 +35,7 @@ function lessonOfLevel({ card, level }: LevelSession, next: CourseScreen | undef
   return continuesInOrder ? card.words.level?.learned : lessonWithoutLeadIn(level.lab);
 }
 
-/** Whether `next` directly follows `lab`. That cannot be said of a level that is retired (removed from the book). */
 function follows(next: Lab, lab: Lab): boolean {
-  if (isRetired(lab.id) || isRetired(next.id)) return false;
   const number = lab.level?.number ?? 0;
   return next.level?.number === number + 1;
 }

@@ -35,8 +35,7 @@ export async function addSubjects(path: string, subjects: readonly string[], ter
 }
 
 function requiresLevelOf(subject: string, lock: Lock | undefined): boolean {
-  const requiredIds = Object.keys(lock?.labs ?? {}).filter((id) => lock?.optional?.includes(id) !== true);
-  return requiredIds.some((id) => isLevelOf(`${subject}/series`, id));
+  return Object.keys(lock?.labs ?? {}).some((id) => isLevelOf(`${subject}/series`, id));
 }
 
 /** Asks before subjects are added to a teacher's assignment. Throws unless the learner agrees. */
@@ -109,5 +108,5 @@ interface LockChange {
 
 function writeLock(file: string, lock: Lock | undefined, { subjects, newExercises }: LockChange): void {
   const settings = { ...lock, subjects: [...new Set(subjects)] };
-  writeWhole(file, lockText(newExercises, settings, lock?.labs));
+  writeWhole(file, lockText(newExercises, settings, { ...lock?.labs, ...lock?.retired }));
 }

@@ -2,7 +2,6 @@
 // directory, and repairs an old one.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { isRetired } from "@workbook/labs";
 import { DRAFT_PREFIX } from "../../../disk/files.mjs";
 import { exerciseFiles } from "../../assignment/exercise-files.ts";
 import { type Files, isUnchanged, writeNewFiles } from "../../assignment/write-files.ts";
@@ -32,9 +31,7 @@ export function writeMissingExercises(course: Course, terminal: Terminal): void 
 
 /** Whether the level's directory is missing, or has only some of its starter files, as an interrupted run leaves it. */
 function needsStarterFiles(course: Course, level: CourseLevel, { workingDirectory }: Terminal): boolean {
-  const { lab, path } = level;
-  const wasRemovedFromBook = isRetired(lab.id);
-  if (wasRemovedFromBook) return false;
+  const { path } = level;
   if (!existsSync(path)) return true;
   if (!statSync(path).isDirectory()) return false;
   const found = readdirSync(path, { recursive: true, withFileTypes: true })

@@ -9,7 +9,6 @@ import { shortTitle } from "../../../ui/contents/short-title.ts";
 import { useFilter } from "../../../ui/use-filter.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { isFoundBy, LAB_STATES, stateOf } from "./lab-row.tsx";
-import { RetiredLabs } from "./retired-labs.tsx";
 import { Subject } from "./subject.tsx";
 import "./lab-index.css";
 
@@ -28,7 +27,7 @@ function groups(): readonly { readonly title: string; readonly pages: readonly B
   ];
 }
 
-/** The offered labs by subject, with filters. A search also finds retired ones. */
+/** The labs by subject, with filters. */
 export function LabIndex(): ReactNode {
   const { progress } = useProgress();
   const [subject, setSubject] = useFilter("subject");
@@ -41,7 +40,6 @@ export function LabIndex(): ReactNode {
   const isSearching = query.trim() !== "";
   // A search finds a level itself, and not its series.
   const candidates: readonly LabItem[] = isSearching ? course.labs.filter((lab) => isFoundBy(query, lab)) : labItems;
-  const retired = isSearching ? course.retired.filter((lab) => isFoundBy(query, lab)) : undefined;
   const matches = candidates
     .filter((lab) => subject === ANY || lab.page === subject)
     .filter((lab) => difficulty === ANY || lab.difficulty === difficulty)
@@ -51,7 +49,7 @@ export function LabIndex(): ReactNode {
     .filter(({ id }) => labItems.some((lab) => lab.page === id));
   const byPage = new Map(subjects.map(({ id }) => [id, matches.filter((lab) => lab.page === id)]));
   const isFiltered = isSearching || matches.length < labItems.length;
-  const count = matches.flatMap((lab) => lab.levels ?? [lab]).length + (retired?.length ?? 0);
+  const count = matches.flatMap((lab) => lab.levels ?? [lab]).length;
   return (
     <div className="lab-index" data-pagefind-ignore="">
       <form className="claim-filter" role="search" onSubmit={(event) => event.preventDefault()}>
@@ -93,7 +91,6 @@ export function LabIndex(): ReactNode {
           </section>
         );
       })}
-      <RetiredLabs found={retired} />
     </div>
   );
 }

@@ -9,10 +9,7 @@ import { pathOfLab } from "../../../ui/contents/course.ts";
 import { isItemSolved, type LabItem, offerLevels } from "../../../ui/contents/series.ts";
 import { anchorOf } from "../../../runtime/protocol/card.ts";
 import { Lab } from "../../lab/lab.tsx";
-import { RetiredNotice } from "../../lab/widgets/retired-notice.tsx";
 import { Series } from "../../lab/series.tsx";
-import { loadBenchCard } from "../../../ui/loading/use-card.ts";
-import { useLoaded } from "../../../ui/loading/use-loaded.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { LinkTarget } from "./link-target.tsx";
@@ -61,15 +58,9 @@ export function LabRow({ lab, page }: { readonly lab: LabItem; readonly page: Bo
       </p>
       {isNamed || staysOpen ? (
         <LinkTarget>
-          {lab.placement === "index" ? <Replacement id={lab.id} /> : null}
           {lab.levels === undefined ? <Lab id={lab.id} /> : <Series levels={offerLevels(lab.levels)} />}
         </LinkTarget>
       ) : null}
     </li>
   );
-}
-
-function Replacement({ id }: { readonly id: string }): ReactNode {
-  const card = useLoaded(() => loadBenchCard(id));
-  return card === undefined ? null : <RetiredNotice card={card} />;
 }

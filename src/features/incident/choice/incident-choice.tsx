@@ -88,9 +88,7 @@ export function IncidentChoice(): ReactNode {
 
 /** The chapters in which the learner has started a lab or answered a question. */
 function chaptersWorkedOn({ labs, items }: Progress): readonly string[] {
-  const withLabs = [...course.labs, ...course.retired]
-    .filter(({ id }) => labs[id] !== undefined)
-    .map(({ page }) => page);
+  const withLabs = course.labs.filter(({ id }) => labs[id] !== undefined).map(({ page }) => page);
   const hasAnswers = (chapter: string): boolean =>
     course.questions[chapter]?.some((id) => items[id] !== undefined) === true;
   return chapters.map(({ id }) => id).filter((id) => withLabs.includes(id) || hasAnswers(id));

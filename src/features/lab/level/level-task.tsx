@@ -5,7 +5,6 @@ import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { largestPaneOf } from "../model/largest-pane.ts";
 import { TaskText } from "../widgets/brief.tsx";
-import { RetiredNotice } from "../widgets/retired-notice.tsx";
 import { levelText } from "../text/level.ts";
 import type { ExampleTarget } from "../series/insert-example.ts";
 import { LevelExample } from "../series/level-example.tsx";
@@ -44,7 +43,6 @@ export function LevelTask(props: Props): ReactNode {
     );
   return (
     <section className="wb-panel lab-guide level-task" aria-label={workbenchText.task()} data-helping={isHelping}>
-      <RetiredNotice card={card} />
       <div className="level-brief">
         <div className="lab-step-text">
           <TaskText text={card.words.task} onRun={onRun} />

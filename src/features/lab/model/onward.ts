@@ -32,12 +32,6 @@ export function findOnward(level: LevelCard | undefined, { won, isReplay, hasSol
   }));
   const firstUnsolved = levels.find(({ isSolved }) => !isSolved);
   const wonIndex = levels.findIndex(({ id }) => id === won);
-  // A level that was removed from its series can still be played.
-  const isRetired = wonIndex < 0;
-  if (isRetired) {
-    const wasLastOfSeries = level?.finale === true;
-    return { levels, isEnding: wasLastOfSeries || firstUnsolved === undefined, next: firstUnsolved };
-  }
   const later = levels.slice(wonIndex + 1);
   const next = later.find(({ isSolved }) => isReplay || !isSolved) ?? firstUnsolved;
   return { levels, isEnding: later.length === 0 || next === undefined, next };

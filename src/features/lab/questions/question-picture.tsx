@@ -2,25 +2,18 @@ import type { ReactNode } from "react";
 import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
 import type { RunningLab } from "../state/use-loop.ts";
 import { findExperiment } from "../reply/find-experiment.ts";
-import { ANSWER_PICTURES, findSubjectFile, SubjectFile } from "./subject.tsx";
+import { findSubjectFile, SubjectFile } from "./subject.tsx";
 
 const LazyExperiment = lazyComponent(async () => (await import("../../../workbench/watch/experiment.tsx")).Experiment);
 
 /**
- * Chooses the picture that goes with a lab's question: a drawing of the answers, an experiment (a run of the simulation
+ * Chooses the picture that goes with a lab's question: an experiment (a run of the simulation
  * that shows the true answer), or the file that the question is about. Returns null if the cluster is shown instead.
  * A learner who has switched on the cluster's clock and views (`hasTools`) keeps it, except for an experiment.
  */
 export function findQuestionPicture(lab: RunningLab, { hasTools }: { readonly hasTools: boolean }): ReactNode {
-  const picture = hasTools
-    ? findExperimentPicture(lab)
-    : (findAnswerPicture(lab) ?? findExperimentPicture(lab) ?? findFile(lab));
+  const picture = findExperimentPicture(lab) ?? (hasTools ? null : findFile(lab));
   return picture && <div className="lab-question-picture">{picture}</div>;
-}
-
-function findAnswerPicture(lab: RunningLab): ReactNode {
-  const Picture = ANSWER_PICTURES.get(lab.card.id);
-  return Picture === undefined ? null : <Picture lab={lab} />;
 }
 
 function findExperimentPicture(lab: RunningLab): ReactNode {

@@ -1,19 +1,10 @@
-// What a lab that consists only of questions shows instead of its cluster, in which nothing happens: a picture of the
-// learner's answers, or the file that the questions are about.
-import type { ComponentType, ReactNode } from "react";
+// What a lab that consists only of questions shows instead of its cluster, in which nothing happens: the file that the
+// questions are about.
+import type { ReactNode } from "react";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
-import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
 import { Files } from "../../../workbench/editor/files.tsx";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
 import type { TaskStep } from "../model/steps.ts";
-import type { RunningLab } from "../state/use-loop.ts";
-
-/** The pictures that are drawn from the learner's answers, by the id of their lab. */
-export const ANSWER_PICTURES: ReadonlyMap<string, ComponentType<{ readonly lab: RunningLab }>> = new Map([
-  ["ip-classes/cidr-plan", lazyComponent(async () => (await import("./address-plan.tsx")).AddressPlan)],
-  ["pod-to-pod-cross-node/six-hops", lazyComponent(async () => (await import("./packet-hops.tsx")).PacketHops)],
-  ["pod-to-service/there-and-back", lazyComponent(async () => (await import("./service-hops.tsx")).ServiceHops)],
-]);
 
 /**
  * Returns the path of the file that a step of the task is about. It looks for the lab's paths in the step's own texts

@@ -17,7 +17,7 @@ import { markSteps } from "../model/mark-steps.ts";
 import { isQuestion, listSteps } from "../model/steps.ts";
 import { createDraft } from "../model/parts.ts";
 import { Question } from "../questions/question.tsx";
-import { ANSWER_PICTURES, findSubjectFile, SubjectFile } from "../questions/subject.tsx";
+import { findSubjectFile, SubjectFile } from "../questions/subject.tsx";
 import { loadStartState } from "../../../workbench/session/load-start-state.ts";
 import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
@@ -89,11 +89,10 @@ export function EarlyCaption(): ReactNode {
 }
 
 /**
- * Returns what a lab of questions shows in place of its cluster: an empty frame for the picture of the learner's
- * answers, or the file that the first question is about. Null if the lab opens with its cluster.
+ * Returns what a lab of questions shows in place of its cluster: the file that the first question is about.
+ * Null if the lab opens with its cluster.
  */
 export function findEarlySubject(card: BenchCard): ReactNode {
-  if (ANSWER_PICTURES.has(card.id)) return <div className="lab-question-picture" />;
   const path = findSubjectFile(card, listSteps(card)[0]);
   return path === undefined ? null : (
     <div className="lab-question-picture">

@@ -8,7 +8,6 @@ import { workbenchText } from "../../../workbench/text/workbench.ts";
 import type { ExampleTarget } from "../series/insert-example.ts";
 import { FoldedExample } from "../series/example.tsx";
 import type { TaskStep } from "../model/steps.ts";
-import { RetiredNotice } from "../widgets/retired-notice.tsx";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "../widgets/brief.tsx";
 
@@ -71,7 +70,6 @@ export function GuideFrame(props: Props): ReactNode {
         {levelHelp?.toggle}
       </div>
       <Scroller className="lab-step" label={workbenchText.task()} isHidden={drawer === "wholeTask"}>
-        <RetiredNotice card={card} />
         {children}
       </Scroller>
       {drawer === undefined ? null : (

@@ -1,4 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata: { name: account, namespace: default, resourceVersion: "1" }
-data: { total: "200" }

@@ -1,1 +1,0 @@
-wakes: nobody

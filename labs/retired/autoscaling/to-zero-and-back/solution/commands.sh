@@ -1,2 +1,0 @@
-kubectl apply -f hpa.yaml
-kubectl apply -f scaler.yaml

@@ -1,2 +1,0 @@
-ssh worker-1 mv /opt/cni/bin/bridge /tmp
-kubectl run web-3 --image=nginx:alpine

@@ -1,2 +1,0 @@
-kubectl logs api --tail=4
-kubectl delete pod web-3

@@ -1,1 +1,0 @@
-differs: [ uid, manager, name ]

@@ -1,5 +1,0 @@
-spec:
-  strategy:
-    rollingUpdate:
-      maxSurge: 2
-      maxUnavailable: 1

@@ -1,3 +1,0 @@
-steps: [ write, apply, established, rights, controller, object ]
-early: refused
-again: created

@@ -1,3 +1,0 @@
-runbook: [ fence, promote, switch ]
-lost: 8 s
-down: 4 min

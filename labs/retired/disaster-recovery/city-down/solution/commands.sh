@@ -1,1 +1,0 @@
-kubectl --context kubernetes-admin@city-b apply -f shop.yaml

@@ -1,1 +1,0 @@
-etcdctl member remove $(etcdctl member list | grep unstarted | cut -d, -f1)

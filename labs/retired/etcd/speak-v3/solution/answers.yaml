@@ -1,3 +1,0 @@
-key: /registry/services/specs/default/web
-api-two: refused
-version: "3"

@@ -1,3 +1,0 @@
-etcdctl get /registry/services --prefix --keys-only
-etcdctl get /registry/services/specs/default/web
-ETCDCTL_API=2 etcdctl ls /

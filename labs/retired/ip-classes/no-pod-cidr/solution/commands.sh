@@ -1,1 +1,0 @@
-kubectl delete node worker-4

@@ -1,2 +1,0 @@
-place: configuration
-userspace: stops

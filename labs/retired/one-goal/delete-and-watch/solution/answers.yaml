@@ -1,3 +1,0 @@
-who: replica-set-controller
-what: new-pods
-kubelet: nothing

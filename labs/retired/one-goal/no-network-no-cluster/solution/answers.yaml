@@ -1,2 +1,0 @@
-missing: network
-web: pending

@@ -1,2 +1,0 @@
-fails: admin
-shown: 1/2

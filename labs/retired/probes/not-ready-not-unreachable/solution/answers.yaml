@@ -1,5 +1,0 @@
-service: refused
-pod-ip: answered
-open: goes-on
-restarts: 0
-endpoint: marked

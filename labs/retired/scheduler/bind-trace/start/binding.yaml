@@ -1,8 +1,0 @@
-apiVersion: v1
-kind: Binding
-metadata:
-  name: example
-target:
-  apiVersion: v1
-  kind: Node
-  name: worker-9

@@ -1,2 +1,0 @@
-victims: [ mail, news ]
-afterwards: gone

@@ -1,1 +1,0 @@
-sizes: { 700m: done, 1500m: deferred, 3000m: infeasible }

@@ -1,4 +1,0 @@
-spec:
-  containers:
-    - name: app
-      resources: { requests: { cpu: 700m } }

@@ -1,6 +1,0 @@
-clients:
-  variable: { works: no }
-  first-answer: { works: no }
-  each-time: { works: yes }
-  open: { works: yes }
-change: refused

@@ -1,2 +1,0 @@
-by-name: yes
-when: container-start

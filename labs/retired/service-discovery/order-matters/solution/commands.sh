@@ -1,1 +1,0 @@
-kubectl exec client -- kill 1

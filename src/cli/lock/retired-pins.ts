@@ -1,0 +1,23 @@
+// Lock files may pin labs that have left the book, and up to release 0.10.0 they called some of those optional.
+import { isRetired } from "@workbook/labs";
+import type { Lock } from "./lock-file.ts";
+
+/** Takes those pins out of `labs`. The required ones move to `retired`. */
+export function withoutRetiredPins({ optional, ...lock }: Lock & { readonly optional?: unknown }): Lock {
+  const isOptional = (id: string): boolean => Array.isArray(optional) && optional.includes(id);
+  const isKept = (id: string): boolean => !isRetired(id) && !isOptional(id);
+  return {
+    ...lock,
+    labs: entriesIf(lock.labs, isKept),
+    retired: entriesIf(lock.labs, (id) => isRetired(id) && !isOptional(id)),
+    ...(lock.weights && { weights: entriesIf(lock.weights, isKept) }),
+    ...(lock.handedOut && { handedOut: entriesIf(lock.handedOut, isKept) }),
+  };
+}
+
+export function entriesIf<Value>(
+  byId: Readonly<Record<string, Value>>,
+  isKept: (id: string) => boolean,
+): Readonly<Record<string, Value>> {
+  return Object.fromEntries(Object.entries(byId).filter(([id]) => isKept(id)));
+}
