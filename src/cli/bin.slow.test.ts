@@ -63,7 +63,7 @@ test("a clone without its packages installs those of the command, and keeps npm'
 /** A submission in which nothing is answered. */
 function unanswered(folder: string): void {
   mkdirSync(join(home, folder), { recursive: true });
-  writeFileSync(join(home, folder, "workbook.yaml"), "lab: probes/not-ready-not-unreachable\n");
+  writeFileSync(join(home, folder, "workbook.yaml"), "lab: probes/four-mechanisms\n");
 }
 
 test("an answer that fails fails, whoever reads the report", () => {

@@ -15,7 +15,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 afterEach(() => setTranslation(undefined));
 
 const HAN = /\p{sc=Han}/u;
-const LAB = "probes/not-ready-not-unreachable";
+const LAB = "probes/four-mechanisms";
 const english = (line: string) => runWorkbook(home, line.split(" "));
 const chinese = (line: string) => runWorkbook(home, line.split(" "), { LANG: "zh_CN.UTF-8" });
 const read = (path: string) => readFileSync(join(home, path), "utf8");

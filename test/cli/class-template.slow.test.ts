@@ -9,13 +9,13 @@ import { gradingStep } from "../book/published-steps.ts";
 import { workflowsFor } from "../../src/cli/assignment/workflows.ts";
 import { ROOT } from "../../src/cli/root.ts";
 
-const LAB = "probes/not-ready-not-unreachable";
+const LAB = "probes/four-mechanisms";
 
 let home = "";
 beforeAll(() => {
   home = mkdtempSync(join(tmpdir(), "workbook class "));
   expect(bash(`node "${ROOT}/src/cli/bin.mjs" start ${LAB} --assignment . --seed-per-learner`).status).toBe(0);
-  writeFileSync(join(home, LAB, "answers.yaml"), "open: cut\n");
+  writeFileSync(join(home, LAB, "answers.yaml"), "redirect: failure\n");
   // The clone takes the place of GitLab's cached package. test/e2e/package.e2e.ts installs the real one.
   const modules = join(home, ".kube-workbook/node_modules");
   mkdirSync(join(modules, ".bin"), { recursive: true });
@@ -45,7 +45,7 @@ test("grade.sh runs from anywhere", () => {
 test("GitLab's job prints what failed, and leaves its report", () => {
   const { grade } = yamlIn(join(home, ".gitlab-ci.yml")) as { readonly grade: { readonly script: readonly string[] } };
   const line = grade.script.join(" && ");
-  expect(bash(line)).toMatchObject({ status: 1, stdout: expect.stringContaining("0 of 5 points") });
+  expect(bash(line)).toMatchObject({ status: 1, stdout: expect.stringContaining("0 of 10 points") });
   expect(readFileSync(join(home, "report.xml"), "utf8")).toContain('failures="5"');
 });
 
@@ -59,7 +59,7 @@ test("the action grades once, for people, as annotations and as SARIF", () => {
   expect(ended.status).toBe(1);
   expect(ended.stdout).toMatch(/^::stop-commands::(\S+)\n✗ probes[^]*\n::\1::\n::error file=probes.*\n::notice .*\n$/);
   expect(existsSync(join(home, "new/results.sarif"))).toBe(true);
-  expect(readFileSync(join(home, "outputs"), "utf8")).toBe("points=0\nmax-points=5\npassed=false\n");
+  expect(readFileSync(join(home, "outputs"), "utf8")).toBe("points=0\nmax-points=10\npassed=false\n");
   expect(readFileSync(join(home, "summary.md"), "utf8")).toContain(`| ${LAB} | 0 of 5 | failed: `);
 });
 

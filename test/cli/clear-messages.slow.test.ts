@@ -98,39 +98,3 @@ test("feedback has a file's error under its lab", async () => {
   await typed("grade slips --class --locked two/workbook.lock.json --reporter feedback=reports");
   expect(read("reports/ada.txt")).toMatch(/✗ first-steps\/fix-two-pods .*\n {2}\S+workbook\.yaml.*\n\n○ probes\/quiz/);
 });
-
-describe("optional labs", () => {
-  const RETIRED = "probes/detection-time";
-  const GRADE = "grade tried --class --locked with/workbook.lock.json";
-
-  beforeAll(async () => {
-    await typed("start probes/series --assignment with");
-    await typed(`start ${RETIRED} tried/ada/extra --solution`);
-    copy(`with/${RETIRED}`, "tried/ben/extra");
-  });
-
-  test("are explained in the README and in the task", () => {
-    for (const file of ["README.md", `${RETIRED}/task.md`])
-      expect(read(`with/${file}`)).toContain("cannot lower your grade");
-    expect(read(`with/${levelsNamed("probes/series")[0]!.id}/task.md`)).not.toContain("lower your grade");
-  });
-
-  test("are noted in the gradebook and the feedback of a learner who solved one", async () => {
-    const note = `optional: ${RETIRED} (solved, so the maximum is higher by ${pointsOf(labOf(RETIRED)!)})`;
-    const [, ada, ben] = (await typed(`${GRADE} --reporter csv --reporter feedback=notes`)).out.split("\r\n");
-    for (const text of [ada, read("notes/ada.txt")]) expect(text).toContain(note);
-    for (const text of [ben, read("notes/ben.txt")]) expect(text).not.toContain("optional");
-  });
-
-  test("count for nobody with a weight of 0", async () => {
-    const { learners } = JSON.parse((await typed(`${GRADE} --weight ${RETIRED}=0 --reporter json`)).out);
-    expect(learners[0]).toMatchObject({ points: 0, maxPoints: learners[1].maxPoints });
-  });
-
-  test("are left out with --no-optional, which `start` mentions", async () => {
-    expect((await typed("start probes/series --assignment told")).out).toContain("--no-optional");
-    expect((await typed("start probes/series --assignment without --no-optional")).code).toBe(0);
-    expect(read("without/workbook.lock.json") + read("without/README.md")).not.toContain(RETIRED);
-    expect(existsSync(join(home, "without", RETIRED))).toBe(false);
-  });
-});

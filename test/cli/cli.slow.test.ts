@@ -115,10 +115,10 @@ describe("grade", () => {
   });
 
   test("all reporters tell the same failures", async () => {
-    await folder("told", {}, "probes/not-ready-not-unreachable");
+    await folder("told", {}, "controllers-tour/relabel-a-pod");
     writeFileSync(
       join(home, "told/answers.yaml"),
-      "service: answered\npod-ip: answered\nopen: cut\nrestarts: 0\nendpoint: marked\n",
+      "running: 3\ntraffic: yes\nleaves: newest\n",
     );
     // One after another, so that one thread serves them all: each new thread would load the engine.
     const all = [];
@@ -138,13 +138,13 @@ describe("grade", () => {
 
   test("every submission below a path is graded, or those of one lab", async () => {
     mkdirSync(join(home, "class"), { recursive: true });
-    await folder("class/ann/one", {}, "probes/not-ready-not-unreachable");
-    await folder("class/bob/two", {}, "probes/detection-time");
+    await folder("class/ann/one", {}, "first-steps/run-a-pod");
+    await folder("class/bob/two", {}, "probes/four-mechanisms");
     const all = await workbook("grade", "class", "--reporter", "json");
     expect((JSON.parse(all.out) as { labs: unknown[] }).labs).toHaveLength(2);
-    const one = await workbook("grade", "class", "--lab", "probes/detection-time", "--reporter", "json");
+    const one = await workbook("grade", "class", "--lab", "probes/four-mechanisms", "--reporter", "json");
     expect((JSON.parse(one.out) as { labs: { id: string }[] }).labs.map((lab) => lab.id)).toEqual([
-      "probes/detection-time",
+      "probes/four-mechanisms",
     ]);
   });
 

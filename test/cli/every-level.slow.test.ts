@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exec } from "@workbook/engine";
-import { isRetired, labs, prepare, words } from "@workbook/labs";
+import { labs, prepare, words } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { levelCommands } from "../../src/cli/assignment/level-commands.ts";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
@@ -21,7 +21,7 @@ const COMMAND_NOT_FOUND = 127;
 
 const home = mkdtempSync(join(tmpdir(), "workbook-every-level-"));
 const typed = (line: string) => runWorkbook(home, line.split(" "));
-const levels = labs.filter(({ id, level }) => level !== undefined && !isRetired(id));
+const levels = labs.filter(({ level }) => level !== undefined);
 
 beforeAll(() => typed("start interview --assignment course"), 0);
 afterAll(() => rmSync(home, { recursive: true }));

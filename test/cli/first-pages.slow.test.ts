@@ -48,7 +48,7 @@ test("a teacher hands out a series and a quiz, and gets a file for Canvas", asyn
   for (const [, path, text] of page.matchAll(/```yaml title="(.+)"\n([^]*?)```/g)) write(path!, text!);
   expect(await run(start!)).toMatchObject({ code: 0 });
   for (const name of ["Ada Lo", "Cy Wu"]) copy("week-1", `class/${name}`);
-  await run("start probes/series custom/basics --labs labs --assignment class/2 --solution --no-optional");
+  await run("start probes/series custom/basics --labs labs --assignment class/2 --solution");
   const learners = ['"Lo, Ada",1,,', '"Ng, Ben",2,,4', '"Wu, Cy",3,,7', '"Yi, Di",4,,'];
   write("export.csv", ["Student,ID,Section,Week 1 (7)", "Points Possible,,,10", ...learners].join("\n"));
   const { code, error } = await run(grade!);

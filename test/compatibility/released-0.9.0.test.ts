@@ -15,14 +15,6 @@ const read = (name: string) => readFileSync(join(home, name), "utf8");
 beforeAll(() => cpSync(join(top, "test/released/stored-0.9.0"), home, { recursive: true }));
 afterAll(() => rmSync(home, { recursive: true }));
 
-test("the gradebook is the same, and counts the optional lab that Ada has solved", async () => {
-  // A teacher accepts corrected checks first.
-  await typed("lock assignment/workbook.lock.json");
-  const graded = await typed("grade class --class --locked assignment/workbook.lock.json --reporter csv");
-  // A note has been reworded since.
-  expect(graded).toMatchObject({ code: 1, out: read("gradebook.csv").replace("(changed, so", "(solved, so") });
-});
-
 test("the JSON report still fits the schema", () => {
   const schema = readFileSync(join(top, "static/schema/workbook.grade.v1.json"), "utf8");
   const isValid = new Ajv({ strict: false, validateFormats: false }).compile(JSON.parse(schema));

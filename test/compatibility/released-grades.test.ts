@@ -13,15 +13,13 @@ const typed = (release: string, line: string) => runWorkbook(storedBy(release), 
 test.each([
   ["0.7.0", "probes.slow-starter.zip --seeds 20", 8, 9],
   ["0.7.0", "first-steps.run-a-pod.zip", 3, 5],
-  ["0.7.0", "components.stop-one-thing.zip", 0, 10],
   ["0.7.0", "project.open.zip", 0, 6],
   ["0.7.0", "class/ada --labs labs", 11, 11],
   ["0.8.0", "first-steps.run-a-pod.zip", 5, 5],
   ["0.8.0", "class/ada/components.series.zip", 2, 4],
   ["0.8.0", "class/ada/components.series.zip --lab components/series", 2, 4],
-  ["0.8.0", "class/ben/components", 0, 2],
   ["0.9.0", "class/ben", 0, 2],
-  ["0.9.0", "class/ada", 7, 7],
+  ["0.9.0", "class/ada", 5, 5],
 ])("of %s, %s earns %i of %i points", async (release, path, points, maxPoints) => {
   const { code, out } = await typed(release, `grade ${path} --reporter json`);
   expect(JSON.parse(out) as GradeDocument).toMatchObject({ points, maxPoints, invalid: [] });

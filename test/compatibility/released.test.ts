@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { RETIRED_IDS } from "@workbook/labs";
 import Ajv from "ajv/dist/2020.js";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
@@ -52,11 +53,11 @@ interface Catalogue {
   readonly quizzes: readonly { readonly chapter: string; readonly items: readonly { readonly id: string }[] }[];
 }
 
-test("every released chapter, lab, series and quiz question keeps its id", async () => {
+test("every released chapter, lab, series and quiz question keeps its id, or is known as retired", async () => {
   const catalogue = JSON.parse((await workbook("list", "--json")).out) as Catalogue;
   const missing = new Set(listed("ids.txt"));
   for (const chapter of catalogue.chapters) missing.delete(`chapter ${chapter.id} ${chapter.number}`);
-  for (const lab of catalogue.labs) missing.delete(`lab ${lab.id}`);
+  for (const id of [...catalogue.labs.map((lab) => lab.id), ...RETIRED_IDS]) missing.delete(`lab ${id}`);
   for (const series of catalogue.series) missing.delete(`series ${series.id}`);
   for (const quiz of catalogue.quizzes)
     for (const item of quiz.items) missing.delete(`item ${quiz.chapter}/${item.id}`);

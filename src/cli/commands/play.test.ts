@@ -28,7 +28,7 @@ const IDS = [...levelsNamed("termination/series").map(({ id }) => id), "terminat
 beforeAll(() => typed("play termination"));
 afterAll(() => rmSync(home, { recursive: true }));
 
-test("a new directory has the subject's levels and quiz, which are what is played, and no retired lab", () => {
+test("a new directory has the subject's levels and quiz, which are what is played", () => {
   expect(pinsOf("my-answer")).toEqual(IDS);
   expect(readdirSync(join(home, "my-answer/termination")).map((name) => `termination/${name}`)).toEqual(IDS.toSorted());
   expect([...opened[0]!.levels, ...opened[0]!.quizzes].map(({ exercise }) => exercise.id)).toEqual(IDS);

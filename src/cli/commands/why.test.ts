@@ -17,7 +17,7 @@ test("why tells the causes of any object, and of a Pod the scheduler's table wit
   const account = ask("sa/default");
   expect(account.code).toBe(EXIT.passed);
   expect(account.out).toContain("creates ServiceAccount default");
-  const pod = ask("pod/app", "--lab", "scheduler/tie");
+  const pod = ask("pod/app", "--lab", "scheduler/filter-table");
   expect(pod.out).toMatch(/because|nothing in the trace/);
 });
 

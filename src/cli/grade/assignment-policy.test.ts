@@ -10,7 +10,7 @@ vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const LAB = "first-steps/run-a-pod";
-const WITH_QUESTION = "cni/pool-empty";
+const WITH_QUESTION = "controllers-tour/relabel-a-pod";
 const home = mkdtempSync(join(tmpdir(), "workbook-policy-"));
 const typed = (line: string, directory = ".") => runWorkbook(join(home, directory), line.split(" "));
 const read = (path: string) => readFileSync(join(home, path), "utf8");
@@ -48,10 +48,10 @@ describe("--hide-answers", () => {
   beforeAll(async () => {
     await typed(`start ${WITH_QUESTION} ${LAB} --assignment hidden --hide-answers`);
     await typed(`start ${WITH_QUESTION} ${LAB} --assignment open`);
-    for (const name of ["hidden", "open"]) write(`${name}/${WITH_QUESTION}/answers.yaml`, "step: image\n");
+    for (const name of ["hidden", "open"]) write(`${name}/${WITH_QUESTION}/answers.yaml`, "running: 3\n");
   });
 
-  test.each([".", "cni", WITH_QUESTION])("holds for a plain grade in %s", async (directory) => {
+  test.each([".", "controllers-tour", WITH_QUESTION])("holds for a plain grade in %s", async (directory) => {
     expect((await typed("grade", `open/${directory}`)).out).toContain(ANSWER);
     const { out } = await typed("grade", `hidden/${directory}`);
     expect(out).toContain("does not show the correct answers");

@@ -9,7 +9,7 @@ vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const FIRST = "termination/save-the-requests";
-const SECOND = "termination/not-ready-yet";
+const SECOND = "termination/catch-it-terminating";
 const OTHER = "first-steps/run-a-pod";
 
 /** `week` requires two levels, of which it has only the first, solved. */

@@ -46,10 +46,10 @@ const labs = [
   answer("class/ada/probes/slow-starter", "probes/slow-starter", [check("serves", true), check("hang-replaced", true)]),
   answer("class/ben/probes/slow-starter", "probes/slow-starter", [check("serves", true), late]),
   answer("class/chen/slow-starter", "probes/slow-starter", [check("serves", false), late]),
-  answer("class/ada/etcd/quorum-table", "etcd/quorum-table", [check("quorum", true)]),
+  answer("class/ada/etcd/stale-reading", "etcd/stale-reading", [check("quorum", true)]),
 ];
 const invalid = [
-  { learner: "ben", path: "class/ben/etcd/quorum-table", file: "answers.yaml", line: 3, message: "no question" },
+  { learner: "ben", path: "class/ben/etcd/stale-reading", file: "answers.yaml", line: 3, message: "no question" },
 ];
 const people = ["ada", "ben", "chen"].map((name) => ({ name, path: `class/${name}`, targets: [] }));
 
@@ -75,7 +75,7 @@ test("the table says who has reached what, and what many have missed", () => {
 
     lab                  passed  missed most
     probes/slow-starter  1 of 3  Title of hang replaced (2) “A large failureThreshold on liveness costs nothing.”
-    etcd/quorum-table    1 of 1
+    etcd/stale-reading   1 of 1
 
     3 learners, 4 answers. One of them in full: workbook grade class/ada
     "

@@ -121,16 +121,16 @@ test("untouched files fail there, and the report says what to do next", async ()
 });
 
 test("what the server refuses is an answer that fails, in the server's words and the lab's own namespace", async () => {
-  expect((await workbook("start", "pod-creation/from-nothing", "nothing")).code).toBe(0);
+  expect((await workbook("start", "first-steps/write-a-manifest", "nothing")).code).toBe(0);
   const ran = await workbook("grade", "nothing", "--kubeconfig", "config");
   expect(ran).toMatchObject({ code: 1, out: expect.stringContaining("spec.containers: Required value") });
-  expect((await workbook("start", "pod-creation/from-nothing", "pod", "--solution")).code).toBe(0);
+  expect((await workbook("start", "first-steps/write-a-manifest", "pod", "--solution")).code).toBe(0);
   expect(await workbook("grade", "pod", "--kubeconfig", "config")).toMatchObject({ code: 0 });
   expect((await namespaces()).filter(({ isGoing }) => !isGoing)).toEqual([]);
 });
 
 test("a lab that needs the engine is refused before anything is made", async () => {
-  expect((await workbook("start", "probes/detection-time", "engine", "--solution")).code).toBe(0);
+  expect((await workbook("start", "controllers-tour/relabel-a-pod", "engine", "--solution")).code).toBe(0);
   const ran = await workbook("grade", "engine", "--kubeconfig", "config");
   expect(ran).toMatchObject({ code: 2, error: expect.stringContaining("needs the simulated cluster") });
   const both = await workbook("grade", "engine", "right", "--kubeconfig", "config");

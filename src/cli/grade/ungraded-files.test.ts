@@ -18,11 +18,12 @@ async function report(files: Record<string, string>, reporter = "csv") {
   const home = mkdtempSync(join(tmpdir(), "workbook-ungraded-"));
   onTestFinished(() => rmSync(home, { recursive: true }));
   await runWorkbook(home, "start probes/quiz --assignment c/ada".split(" "));
+  await runWorkbook(home, "start probes/quiz --assignment week".split(" "));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(home, "c/ada", name)), { recursive: true });
     writeFileSync(join(home, "c/ada", name), text);
   }
-  const line = `grade c --class --locked c/ada/workbook.lock.json --reporter ${reporter}`;
+  const line = `grade c --class --locked week/workbook.lock.json --reporter ${reporter}`;
   return (await runWorkbook(home, line.split(" "))).out;
 }
 

@@ -10,7 +10,7 @@ import { labAsHandedOut, labHandout, quizAsHandedOut } from "./handout.ts";
 import { handoutWithVersion, releasedHandouts } from "./released-handouts.ts";
 
 /** Keys that were wrong when they were released. The changelog names each. A question that asks something else needs a new id instead. */
-const CORRECTED = ["crds/quiz renamed", "crds/two-versions renamed", "glossary/nat-tables ports"];
+const CORRECTED = ["crds/quiz renamed", "crds/two-versions renamed"];
 
 test("every released version of a lab has its handout", () => {
   expect(Object.entries(versions).filter(([id, version]) => !handoutWithVersion(id, version))).toEqual([]);

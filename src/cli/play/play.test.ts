@@ -159,12 +159,6 @@ test("a reset keeps each earlier answer where no grade looks, and restores a del
   expect([read(`s/${FIRST}/web.yaml`), ...texts()]).toEqual([starter, ...handedOut]);
 });
 
-test("a reset keeps optional work optional", () => {
-  const { course, level } = open("termination/not-ready-yet");
-  expect(reset(course, level, terminal)).toContain("still at its start");
-  expect(read("s/termination/not-ready-yet/workbook.yaml")).toContain("optional: true");
-});
-
 test("a save by renaming is reported once, and a half-written file only if it stays so", async () => {
   vi.useFakeTimers();
   const seen: string[] = [];
@@ -338,10 +332,6 @@ test.each(["en", "zh-Hans"])("a task asks for a save in place of the page's butt
   const { out } = await typed(`start maintenance/write-a-budget budget --lang ${language}`);
   const [task] = read("budget/task.md").split("\n## ");
   for (const text of [out, task]) expect(text).toMatch(/^(?![^]*(?:Apply|提交配置))[^]*(?:Save the file|保存文件)/);
-});
-
-test("a learner's series has its retired labs, which released scripts grade", async () => {
-  expect(await typed("grade s/termination/not-ready-yet")).toMatchObject({ code: 1 });
 });
 
 test("a series ends with its question, its answer and the next series", async () => {

@@ -99,7 +99,7 @@ test.skipIf(!hasTerminals)(
 
 test.skipIf(!hasTerminals)("an outdated lock file changes only after a yes", async () => {
   const home = newHome("outdated");
-  bash(`node "${PROGRAM}" start termination/series old --no-optional`, home);
+  bash(`node "${PROGRAM}" start termination/series old`, home);
   const file = join(home, "old/workbook.lock.json");
   const current = readFileSync(file, "utf8");
   const outdated = current.replace(/(?<=save-the-requests": ")\w+/, "0123");
@@ -118,7 +118,7 @@ test.skipIf(!hasTerminals)("an outdated lock file changes only after a yes", asy
 
 test("from a pipe, the quiz is answered in its file, and holds back the end", async () => {
   const home = newHome("pipe");
-  bash(`node "${PROGRAM}" start probes/series probes/quiz --assignment key --solution --no-optional`, home);
+  bash(`node "${PROGRAM}" start probes/series probes/quiz --assignment key --solution`, home);
   for (const { id } of levelsNamed("probes/series"))
     cpSync(join(home, "key", id), join(home, "mine", id), { recursive: true });
   const { after, exited, all } = launch(process.execPath, [PROGRAM, "play", "probes", "mine"], home);

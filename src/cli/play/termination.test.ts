@@ -42,7 +42,7 @@ async function answer(number: number, text: string) {
   return { verdict: describeVerdict(question, check, style).join("\n"), observed: check.observed };
 }
 
-beforeAll(() => typed("start termination/series termination/quiz --assignment mine --no-optional"), 60_000);
+beforeAll(() => typed("start termination/series termination/quiz --assignment mine"), 60_000);
 afterAll(() => rmSync(home, { recursive: true }));
 
 test("an untouched quiz is listed with its status", async () => {

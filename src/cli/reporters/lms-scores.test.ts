@@ -6,7 +6,7 @@ vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const FIRST = "termination/save-the-requests";
-const SECOND = "termination/not-ready-yet";
+const SECOND = "termination/catch-it-terminating";
 
 /** Each learner's grade in the export, which has a maximum of 10. */
 const EXPORT = {

@@ -55,7 +55,7 @@ describe("answers.yaml", () => {
 
   test.each<[string, Prediction, string]>([
     ["network-model/nine-proofs", { id: "proofs", kind: "table", rows: ["flat"], columns: [] }, "flat"],
-    ["isolation/who-says-no", { id: "requests", kind: "classes", items: ["stranger"], classes: [] }, "stranger"],
+    ["dns/names-of-the-office", { id: "parts", kind: "classes", items: ["kubedns"], classes: [] }, "kubedns"],
   ])("of %s gives the text of each row or item", (id, prediction, part) => {
     const words = predictionWordsOf(id, prediction.id).options?.[part];
     expect(words).toBeDefined();

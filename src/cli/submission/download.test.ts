@@ -86,8 +86,8 @@ test.each([
 ])("a file with %s", (_, text) => expectReadBack(EDITED, { files: { "app.yaml": text } }));
 
 test.each([
-  ["termination/when-does-it-die", { deaf: "30..", hook: "＂25＂ # \ufffd\u2028" }],
-  ["pod-to-service/scale-chart", { walk: { ipvs: { later: "no idea" } } }],
+  ["failure-detection/node-dies", { noticed: "30..", replaced: "＂25＂ # \ufffd\u2028" }],
+  ["components/modernise", { deprecated: "no idea" }],
 ])("the answers of %s stay as they were typed", (id, answers) => {
   expect(download(id, { answers }).read()).toMatchObject({ submission: { answers }, unreadableAnswers: [] });
 });

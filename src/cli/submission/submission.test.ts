@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { labs } from "@workbook/labs";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { formatInvalidInput, InvalidInput } from "../invalid.ts";
 import { readWorkFor } from "../project/stage-files.ts";
 import { diskDirectory } from "./file-tree.ts";
@@ -103,16 +103,26 @@ describe("a complaint names the cause", () => {
 
 describe("answers.yaml is read as a form", () => {
   test.each([
-    ["termination/when-does-it-die", "deaf: 030\nhook: ２５。\n", { deaf: "30", hook: "25" }],
+    ["failure-detection/node-dies", "noticed: 030\nreplaced: ２５。\n", { noticed: "30", replaced: "25" }],
     ["components/modernise", "deprecated: 1.20\n", { deprecated: "1.20" }],
-    ["ip-classes/cidr-plan", "nodes: 10。1。0。0/24\nmask: /25\n", { nodes: "10.1.0.0/24", mask: "/25" }],
+    ["components/modernise", "runtime: 10。1。0。0/24\nnodes: /25\n", { runtime: "10.1.0.0/24", nodes: "/25" }],
     ["crds/repair-the-yaml", "missing: 【kind，schema】\n", { missing: ["kind", "schema"] }],
-    ["pod-to-service/scale-chart", "walk: { ipvs: { later: none } }\n", { walk: { ipvs: { later: "none" } } }],
     ["crds/repair-the-yaml", "missing: Kind, schema\n", { missing: ["kind", "schema"] }],
-    ["components/connection-matrix", "matrix:\n\tLogs:kubelet-api\n", { matrix: { logs: ["kubelet-api"] } }],
   ])("%s: %j", (lab, text, answers) => {
     const files = { "workbook.yaml": `lab: ${lab}\n`, "answers.yaml": text, "crd.yaml": "" };
     expect(handedIn(files).answers).toEqual(answers);
+  });
+
+  test.each([
+    [{ id: "later", kind: "choice", options: ["none", "few"] }, "t: { logs: { later: none } }\n", { later: "none" }],
+    [{ id: "kubelet-api", kind: "mark" }, "t:\n\tLogs:kubelet-api\n", ["kubelet-api"]],
+  ])("a table with the column %j", (column, text, logs) => {
+    const lab = labs.find(({ id }) => id === "probes/slow-starter")!;
+    const { predictions } = lab;
+    const columns = [column, { ...column, id: "other" }];
+    Object.assign(lab, { predictions: [{ id: "t", kind: "table", rows: ["logs"], columns }] });
+    onTestFinished(() => void Object.assign(lab, { predictions }));
+    expect(handedIn({ ...right, "answers.yaml": text }).answers).toEqual({ t: { logs } });
   });
 });
 

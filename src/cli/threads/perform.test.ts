@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { perform } from "./perform.ts";
 
 test("the time that a lab takes to prepare does not count against an answer", () => {
-  const lab = labOf("probes/not-ready-not-unreachable") as Lab;
+  const lab = labOf("probes/four-mechanisms") as Lab;
   let seconds = 0;
   const usage = (): NodeJS.CpuUsage => ({ user: seconds * 1_000_000, system: 0 });
   vi.spyOn(performance, "now").mockImplementation(() => seconds * 1000);
@@ -29,7 +29,7 @@ test.each([
   [10, undefined],
   [11, "CpuSecondsMax -1"],
 ])("a right answer that is out of time after 10 of %i schedules has the limit %s", (count, limit) => {
-  const { id: lab, solution: submission, seed } = labOf("probes/not-ready-not-unreachable") as Lab;
+  const { id: lab, solution: submission, seed } = labOf("probes/four-mechanisms") as Lab;
   const outcome = perform({ kind: "grade", lab, submission, seed, count, cpuSeconds: -1 }, () => {});
   expect(outcome.kind === "graded" && outcome.report.limit).toBe(limit);
 });

@@ -4,7 +4,7 @@ import { performAll } from "./pool.ts";
 import type { ThreadTask } from "./task.ts";
 import { limitForTimeout } from "./start-thread.ts";
 
-const LAB = "probes/not-ready-not-unreachable";
+const LAB = "probes/four-mechanisms";
 const right: ThreadTask = {
   kind: "grade",
   lab: LAB,

@@ -8,7 +8,7 @@ import { loadSavedTrials, verifyDocument } from "./saved-trials.ts";
 const home = mkdtempSync(join(tmpdir(), "workbook-kept-"));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-const IDS = ["probes/slow-starter", "etcd/two-clients"] as const;
+const IDS = ["probes/slow-starter", "etcd/two-sales"] as const;
 const labs = IDS.flatMap((id) => labOf(id) ?? []);
 
 function mutationOf(of: string, mutants: number): Mutation {
