@@ -1,5 +1,5 @@
 // What makes the book a course: resuming, the contents, rules, hints, and links to what has moved.
-import { isRetired, labs, quizzes } from "@workbook/labs";
+import { labs, quizzes } from "@workbook/labs";
 import { readLevels } from "../../src/lab-files/level-files.ts";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
@@ -20,6 +20,7 @@ import {
   openHelp,
   waitForLab,
 } from "./support/page.ts";
+import { solveLab } from "./support/solve-lab.ts";
 import { solveLab } from "./support/solve-lab.ts";
 import { questionsOn } from "./support/quiz.ts";
 
@@ -122,19 +123,14 @@ test("old links follow a heading and a lab to another chapter", async ({ page })
   expect(new URL(page.url()).pathname).toBe(pageOfLab(pages, id)!.path);
 });
 
-test("old links lead to the index of labs, which has filters and shows a lab's task", AXE, async ({ page }) => {
-  const id = "probes/detection-time";
-  await page.goto(`${chapter}?lab=${id}#at=damaged`);
-  await expect(page).toHaveURL(`/labs/?lab=${id}#at=damaged`);
-  await page.locator("[data-bench]").getByRole("button", { name: "Back to all labs" }).click();
+test("the index of labs has filters", AXE, async ({ page }) => {
+  await page.goto("/labs/");
+  await hydrateAll(page);
   const rows = page.locator(".lab-subject .lab-rows > li");
-  const offered = labs.filter((lab) => !isRetired(lab.id));
-  await expect(page.locator(".lab-index output")).toHaveText(`${offered.length} labs`);
-  await expect(rows).toHaveCount(new Set(offered.map(({ id, level }) => level?.series ?? id)).size);
+  await expect(page.locator(".lab-index output")).toHaveText(`${labs.length} labs`);
+  await expect(rows).toHaveCount(new Set(labs.map(({ id, level }) => level?.series ?? id)).size);
   await page.getByLabel("Subject").selectOption("probes");
   await expect(page.locator(".lab-subject > h3")).toHaveText([/^Probes/]);
-  await page.locator('.retired-labs a[href$="detection-time"]').click();
-  await expect(labOf(page, id).locator(".lab-task")).toBeVisible();
   expect(await axe(page)).toEqual([]);
   await page.getByLabel("Progress").selectOption("solved");
   await expect(rows).toHaveCount(0);
@@ -175,4 +171,20 @@ test("a lab lists its rules, and says on request what to look at first", async (
   await expect(bench.locator(".lab-notes [open]")).toContainText("the Service payments");
   await bench.getByRole("button", { name: "What should I look at?" }).click();
   await expect(captionOf(bench).locator(".lab-next")).toBeVisible();
+});
+
+test("further practice opens in its chapter, and leads back to the text or on to the next lab", async ({ page }) => {
+  const id = "jobs/limited-job";
+  await page.goto(pageOfLab(readPages(top), id)!.path);
+  const row = page.locator(`.lab-list [data-lab="${id}"]`);
+  const bench = await startLab(row);
+  await solveLab(
+    bench,
+    labs.find((lab) => lab.id === id)!,
+  );
+  await bench.getByRole("link", { name: "Continue reading" }).click();
+  await expect(row.locator(".lab-solved")).toBeInViewport();
+  await startLab(row);
+  await bench.getByRole("link", { name: /^Next lab: / }).click();
+  await waitForLab(page, "jobs/overlapping-backups");
 });

@@ -42,7 +42,7 @@ for (const [chapter, own] of Map.groupBy(labs, ({ id }) => id.split("/")[0]))
 
 test("a button leads to the end of a long task", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 560 });
-  const bench = await openLab(page, embedPath, "dns/write-the-zone");
+  const bench = await openLab(page, embedPath, "crds/repair-the-yaml");
   const more = bench.locator(".lab-more > button");
   await expect(more).toBeVisible();
   await expect(async () => {
@@ -50,8 +50,6 @@ test("a button leads to the end of a long task", async ({ page }) => {
     await expect(more).toBeHidden({ timeout: 1000 });
   }).toPass();
   await expect(bench.getByRole("checkbox").last()).toBeInViewport();
-  // One of its options is "no address".
-  await expect(bench.locator("[data-action=answer]")).toHaveText("Answer");
 });
 
 test("a phone leads to the rest of a shortened label", async ({ page }) => {

@@ -46,16 +46,8 @@ test("a working solution with a “not sure” prediction is solved, and leads o
   await expect(labOf(page, lab.id).locator(".lab-end")).toBeInViewport();
 });
 
-test("a calculation without an experiment opens a cluster only on request", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "load-balancing/racks-and-hops");
-  await expect(bench.locator(".wb-stage, .wb-terminal, .wb-clock")).toHaveCount(0);
-  await openMenu(bench);
-  await bench.getByRole("button", { name: "Show the cluster's tools" }).click();
-  await expect(bench.locator(".wb-terminal")).toBeVisible();
-});
-
 test("a solved lab in a frame does not lead on to the book", async ({ page }) => {
-  const lab = labWith("pod-to-pod-cross-node/six-hops");
+  const lab = labWith("glossary/grand-trace");
   const bench = await openLab(page, embedPath, lab.id, { answers: lab.solution.answers });
   await expect(bench.locator(".wb-next a")).toHaveText([/^Continue reading/]);
 });

@@ -179,7 +179,7 @@ test("Monaco marks a mistake, but no custom resource or null value", async ({ pa
 });
 
 test("a block that is pasted into Monaco takes the indentation of its place", async ({ page }) => {
-  const lab = await openLab(page, embedPath, "termination/deaf-pid-one");
+  const lab = await openLab(page, embedPath, "probes/slow-starter");
   await lab.locator(".wb-text").focus();
   const lines = lab.locator(".wb-monaco .view-lines");
   await lines.click();

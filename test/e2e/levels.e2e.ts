@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import type { Locator } from "@playwright/test";
-import { isRetired, labs, pointsOf } from "@workbook/labs";
+import { labs, pointsOf } from "@workbook/labs";
 import { top } from "../structure/tree.ts";
 import {
   AXE,
@@ -26,9 +26,7 @@ import { pages } from "./support/quiz.ts";
 import { failLab, solveLab } from "./support/solve-lab.ts";
 import { OWN_CLOCK } from "./support/warm-profile.ts";
 
-const allLevels = labs
-  .filter(({ id, level }) => level && !isRetired(id))
-  .toSorted((one, other) => one.level!.number - other.level!.number);
+const allLevels = labs.filter(({ level }) => level).toSorted((one, other) => one.level!.number - other.level!.number);
 const allSeries = Map.groupBy(allLevels, ({ level }) => level!.series);
 
 function partsOf(bench: Locator, role: "slider" | "button"): Locator {

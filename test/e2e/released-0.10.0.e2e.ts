@@ -11,7 +11,6 @@ for (const source of SOURCES)
     await page.goto("/progress/");
     await expect(page.locator('li[data-chapter="termination"] > .chapter-list-mark')).toContainText("2 of 10 done");
     await expect(labOf(page, "first-steps/run-a-pod")).toContainText("3 of 5 points");
-    await expect(labOf(page, "termination/not-ready-yet")).toContainText("solved");
     // An export of that release has no place.
     if (source === "storage")
       await expect(page.locator(".standing .button-main")).toHaveAttribute(
@@ -35,9 +34,8 @@ for (const source of SOURCES)
   });
 
 test("the links of 0.10.0 open their clusters", async ({ page }) => {
-  const [level, lab, retired, chapter] = readReleased(`${STORED}/links.txt`).split("\n");
+  const [level, lab, , chapter] = readReleased(`${STORED}/links.txt`).split("\n");
   await expect((await benchAt(page, level)).locator(".wb-text")).toHaveValue(/seconds: 4\n/);
-  await expect((await benchAt(page, retired)).locator(".wb-text")).toHaveValue(/readinessProbe/);
   for (const [link, command, output] of [
     [lab, "kubectl get pods", "GREETER"],
     [chapter, "cat mine.txt", "MY NOTES ON SERVICES"],

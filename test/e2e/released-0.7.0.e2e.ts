@@ -38,7 +38,6 @@ for (const source of SOURCES)
     const undone = await labAt(page, "first-steps/run-a-pod");
     await expect(screenOf(undone)).toContainText("# Undone: kubectl delete pod shop");
     await expectPodsAfterUndo(undone);
-    await expectSecondStep(await labAt(page, "components/stop-one-thing"));
 
     const project = await labAt(page, "project/open");
     await expect(project).toContainText("Some automatic versions were removed");

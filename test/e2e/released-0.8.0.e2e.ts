@@ -30,16 +30,12 @@ for (const source of SOURCES)
 
     const battery = await labAt(page, "components/one-battery");
     const solved = battery.locator('.level-list [data-done="true"]');
-    // The other solved level has been retired, and keeps its work below.
+    // The other solved level has left the book.
     await expect(solved).toHaveCount(1);
     await expect(solved).toHaveAccessibleName(/^Level 1\b/);
     await expect(screenOf(battery)).toContainText("ssh control-plane mv");
     await type(battery, "kubectl get pods");
     await expect(screenOf(battery)).toContainText("Pending");
-
-    const scheduler = await labAt(page, "components/be-the-scheduler");
-    await expect(scheduler.locator(".wb-text")).toHaveValue(/# my experiment\n$/);
-    await restoreBest(scheduler, ["Your best work earned 1 of 1 points"]);
 
     const pod = await labAt(page, "first-steps/run-a-pod");
     await expect(screenOf(pod)).toContainText("kubectl delete pods --all");

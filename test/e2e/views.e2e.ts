@@ -1,5 +1,6 @@
 // Each view with a real scenario. axe checks each view in both colour schemes, once at the width of a phone.
 import type { Locator, Page } from "@playwright/test";
+import { ETCD_CLUSTER } from "../../src/runtime/protocol/free-cluster.ts";
 import {
   embedPath,
   AXE,
@@ -95,7 +96,7 @@ test("Network: the DNAT on the way to a Service, and the drop at a deleted route
 
 test("Network: what is built with ip appears, and goes with the time control", async ({ page }) => {
   await showTools(page);
-  const bench = await openLab(page, embedPath, "pod-to-pod-same-node/wire-two-pods");
+  const bench = await openLab(page, embedPath, "pod-to-pod-cross-node/one-way");
   await showView(bench, "Network");
   const picture = bench.locator(".net-topology");
   await setPace(bench, 0);
@@ -167,8 +168,7 @@ test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment
 });
 
 test("etcd: a crashed leader is replaced, a link is cut, a message is delayed and dropped", AXE, async ({ page }) => {
-  await showTools(page);
-  const bench = await openLab(page, embedPath, "etcd/leader-lost");
+  const bench = await openLab(page, embedPath, ETCD_CLUSTER);
   const view = bench.locator(".raft");
   const leader = view.locator('.raft-member[data-tone="act"]');
   const first = (await leader.locator("strong").textContent()) ?? "";

@@ -18,12 +18,11 @@ async function openExperiment(
 
 test("an answer plays its experiment, which can be rewound without resizing its picture", AXE, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const order = ["crash", "asks", "stands", "leads", "write", "old-back"];
-  const experiment = await openExperiment(page, "etcd/leader-lost", { step: "order", answer: order });
+  const experiment = await openExperiment(page, "controllers-tour/relabel-a-pod", { step: "running", answer: "4" });
   const log = experiment.getByRole("log");
   const view = experiment.locator(".wb-view");
-  await expect(log).toContainText("configmap/note created");
-  await expect(view).toContainText(/etcd-[23]\W+(is the )?leader/i);
+  await expect(log).toContainText("pod/web-2 unlabeled");
+  await expect(view).toContainText("web-2");
   expect(await overflowOf(log)).toBe(0);
   expect(await axe(page, ".wb-experiment")).toEqual([]);
   const box = await view.boundingBox();
@@ -33,10 +32,7 @@ test("an answer plays its experiment, which can be rewound without resizing its 
   await expect(experiment.getByRole("timer")).toHaveAttribute("data-now", "0");
   expect(await view.boundingBox()).toEqual(box);
   await experiment.getByRole("button", { name: "Play", exact: true }).click();
-  await expect(log).toContainText("etcd-1/etcd stops.");
-
-  await answerStep(page, "writes/leader-only", "lost");
-  await expect(log).toContainText('configmaps "note" not found');
+  await expect(log).toContainText("kubectl get pods --show-labels");
 });
 
 test("an experiment that carries out the solution waits until it is asked for", async ({ page }) => {
@@ -54,7 +50,7 @@ for (const viewport of [
 ])
   test(`a failed run and its repair play in the one picture at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    const { id, solution } = labs.find((one) => one.id === "termination/deaf-pid-one")!;
+    const { id, solution } = labs.find((one) => one.id === "probes/slow-starter")!;
     const lab = await openLab(page, embedPath, id, { answers: solution.answers });
     await expect(lab.getByRole("button", OPEN_TERMINAL)).toBeVisible();
     expect(await overflowOf(lab.locator(".player"))).toBe(0);

@@ -80,8 +80,8 @@ async function visitLabs(
     );
 }
 
-/** One lab with files, one with commands, one with files that are only read, and one with only questions. */
-const SAMPLE = ["first-steps/fix-two-pods", "maintenance/stuck-drain", "probes/detection-time", "etcd/leader-lost"];
+/** One lab with files, one with commands, and one with questions about files that are only read. */
+const SAMPLE = ["first-steps/fix-two-pods", "maintenance/stuck-drain", "glossary/grand-trace"];
 
 for (const [name, wanted, tag] of [
   ["a lab of each kind", SAMPLE.map(labWith), []],
@@ -271,12 +271,11 @@ test(
 );
 
 test("a good look says what it found, and a guess does not", AXE, async ({ page }) => {
-  const bench = await openLab(page, embedPath, "components/find-the-missing-step");
+  const bench = await openLab(page, embedPath, "components/asleep-on-the-job");
   await waitForGrade(bench);
   for (const [line, reply] of [
-    ["kubectl get pods -n kube-system", "has a scheduler, but no"],
-    ["date", "not looked at yet"],
-    ["kubectl rollout restart deployment shop", "Still to solve"],
+    ["kubectl get pods -n kube-system", "four components"],
+    ["kubectl rollout restart deployment shop", "no running Pod"],
   ] as const) {
     await type(bench, line);
     await expect(captionOf(bench)).toContainText(reply);
@@ -311,11 +310,11 @@ test("the help has the chapter's example", async ({ page }) => {
 });
 
 test("a task's command runs, and a broken rule comes without praise and goes with Start over", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "ip-classes/no-pod-cidr");
+  const bench = await openLab(page, embedPath, "debugging/healthy-and-unreachable");
   await bench.getByRole("button", { name: "Whole task" }).click();
   await bench.locator(".lab-drawer").getByRole("button", { name: "Run" }).click();
-  await expect(screenOf(bench)).toContainText("<none>");
-  await type(bench, "kubectl delete node worker-3");
+  await expect(screenOf(bench)).toContainText("wget");
+  await type(bench, "kubectl delete pod client");
   await expect(captionOf(bench)).toContainText("This lab does not allow that.");
   await expect(bench.locator(".lab-praise")).toHaveCount(0);
   await openMenu(bench);
