@@ -85,7 +85,7 @@ export const DRAFT_PREFIX = ".workbook-draft-";
  * @returns {void}
  */
 export function writeAtomically(path, content, { mode, append = false } = {}) {
-  mkdirSync(dirname(path), { recursive: true });
+  if (!existsSync(dirname(path))) mkdirSync(dirname(path), { recursive: true });
   const old = statSync(path, { throwIfNoEntry: false });
   if (old !== undefined && !old.isFile()) return writeFileSync(path, content);
   const file = followLinks(path);

@@ -116,10 +116,7 @@ describe("grade", () => {
 
   test("all reporters tell the same failures", async () => {
     await folder("told", {}, "controllers-tour/relabel-a-pod");
-    writeFileSync(
-      join(home, "told/answers.yaml"),
-      "running: 3\ntraffic: yes\nleaves: newest\n",
-    );
+    writeFileSync(join(home, "told/answers.yaml"), "running: 3\ntraffic: yes\nleaves: newest\n");
     // One after another, so that one thread serves them all: each new thread would load the engine.
     const all = [];
     for (const reporter of ["json", "junit", "sarif", "github", "pretty"])

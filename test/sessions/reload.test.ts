@@ -92,7 +92,9 @@ describe("an exam", () => {
 
   test("reopens an editor that 0.3.0 stored", async () => {
     (await logIn()).stop();
-    examStore.change(sheet.id, (attempt) => ({ ...attempt, draft: { line: "nano note", text: "unsaved" } }));
+    examStore.change(sheet.id, (attempt) =>
+      examStore.parse({ ...attempt, draft: { line: "nano note", text: "unsaved" } })!,
+    );
     expect((await open()).drafts.current()).toEqual({ line: "nano note", text: "unsaved" });
   });
 

@@ -9,7 +9,7 @@ import { changesSince } from "./changes.ts";
 import { labAsHandedOut, labHandout, quizAsHandedOut } from "./handout.ts";
 import { handoutWithVersion, releasedHandouts } from "./released-handouts.ts";
 
-/** Keys that were wrong when they were released. The changelog names each. A question that asks something else needs a new id instead. */
+/** Keys that were wrong when they were released. A question that asks something else needs a new id instead. */
 const CORRECTED = ["crds/quiz renamed", "crds/two-versions renamed"];
 
 test("every released version of a lab has its handout", () => {

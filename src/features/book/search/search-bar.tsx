@@ -51,7 +51,7 @@ export function SearchBar(): ReactNode {
   };
   const label = searchText.label();
   return (
-    <div ref={frame} className="search" onBlur={onBlur} onKeyDown={onKey}>
+    <div ref={frame} className="search" role="presentation" onBlur={onBlur} onKeyDown={onKey}>
       <input
         type="search"
         placeholder={label}

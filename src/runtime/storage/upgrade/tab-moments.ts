@@ -3,7 +3,6 @@ import { commandLines } from "../../protocol/command-log.ts";
 import type { Moment } from "../../protocol/moment.ts";
 import type { Database } from "../database.ts";
 import { withWork } from "../lab-versions.ts";
-import type { SavedMoment } from "../moment-store.ts";
 import type { ProgressStore } from "../progress-store.ts";
 
 export function commandsOfFirstFormat({ typed }: Moment): readonly string[] {
@@ -12,7 +11,7 @@ export function commandsOfFirstFormat({ typed }: Moment): readonly string[] {
 
 /** Copies the moment and its commands, unless there is newer work on its lab. Resolves to the tab's new text, once that is safe. */
 export async function upgradeTabMoment(
-  saved: SavedMoment,
+  saved: { readonly moment: Moment; readonly commands: readonly string[] },
   database: Database,
   progress: Pick<ProgressStore, "update">,
 ): Promise<string | undefined> {
