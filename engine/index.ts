@@ -9,18 +9,16 @@
  */
 export { boot } from "./cluster/boot/boot.ts";
 export { type Siblings, siblings } from "./cluster/siblings.ts";
-export { type SharedSteps, sharedSteps } from "./cluster/shared-steps.ts";
+export { sharedSteps } from "./cluster/shared-steps.ts";
 export { advance, advanceWhen, type Distance } from "./cluster/time.ts";
 export {
   ADMIN,
   collected,
   editorOf,
-  type CommandOutcome,
   exec,
   type Executed,
   interrupt,
   open,
-  type Opened,
   outcomeOf,
   requestsSince,
 } from "./cluster/commands/command.ts";
@@ -28,32 +26,20 @@ export { accessesOf, type CommandAccesses } from "./cluster/commands/accesses.ts
 export { type LineSpan, readsOf, worldAtStep } from "./cluster/reads.ts";
 export type { LoggedRead } from "./foundations/kernel/read-log.ts";
 export { letters, request, type Requested, say, send } from "./cluster/commands/request.ts";
-export { type HttpRequest, sendHttp } from "./cluster/commands/http-request.ts";
+export { sendHttp } from "./cluster/commands/http-request.ts";
 export { processesOf } from "./cluster/queries/processes.ts";
 export { promptOf } from "./cluster/commands/prompt.ts";
 export { writeFile } from "./cluster/commands/file.ts";
 export { forgetHistory } from "./cluster/housekeeping.ts";
 export { inject } from "./cluster/faults/inject.ts";
 export type { Fault, TrafficSpec } from "./cluster/faults/fault.ts";
-export {
-  type ContainerView,
-  type EndpointView,
-  type NodeView,
-  type OutsideView,
-  type PodView,
-  type ServiceView,
-  trafficOf,
-  type TrafficView,
-  type View,
-  view,
-} from "./cluster/views/view.ts";
-export type { EtcdEntryView, EtcdMemberView, EtcdMessageView, EtcdView } from "./cluster/views/etcd-view.ts";
+export { trafficOf, type TrafficView, type View, view } from "./cluster/views/view.ts";
+export type { EtcdEntryView } from "./cluster/views/etcd-view.ts";
 export { viewFacts } from "./cluster/views/view-facts.ts";
 export { isProxiedTo, podActivities, type PodActivity } from "./cluster/views/pod-activity.ts";
 export { formatViewText } from "./cluster/text/view-text.ts";
 export { formatRaftText } from "./cluster/text/raft-text.ts";
 export type { Message, Text } from "./cluster/text/message.ts";
-export { views } from "./cluster/views/views.ts";
 export type { ChartsView, ChartView, SeriesView } from "./cluster/views/charts-view.ts";
 export type { ClusterView, Health, PodSummary, WorkloadView } from "./cluster/views/cluster-view.ts";
 export type { GraphView, LineView, MetricsView } from "./cluster/views/metrics-view.ts";
@@ -91,7 +77,6 @@ export type { AuditRule } from "./api/server-files.ts";
 export { machineChanges, movedFiles } from "./cluster/queries/machine-changes.ts";
 export { hostedFiles } from "./cluster/queries/hosted-files.ts";
 export { rulesOf, rulesProblemOf, samplesOf } from "./cluster/queries/monitoring.ts";
-export { type DashboardPanel, dashboardPanels } from "./addons/prometheus/dashboard.ts";
 export { instantQuery, rangeQuery } from "./addons/prometheus/promql/query.ts";
 export { evaluateAlerts } from "./addons/prometheus/promql/rules.ts";
 export type { SampleSource } from "./addons/prometheus/promql/series.ts";
@@ -101,10 +86,8 @@ export { type ShopHealth, shopHealthOf, shopHistoryOf } from "./cluster/tea-shop
 export { type RedisServer, redisServersOf } from "./cluster/tea-shop/redis-servers.ts";
 export { type ShopOrder, shopOrdersOf, shopReportsOf } from "./cluster/tea-shop/orders.ts";
 export { objectAt, objectsIn } from "./cluster/queries/objects.ts";
-export { type Recovery, recoveryOf } from "./cluster/queries/recovery.ts";
-export type { BackupSpec } from "./cluster/boot/backups.ts";
+export { recoveryOf } from "./cluster/queries/recovery.ts";
 export type { DatabaseSpec } from "./cluster/boot/databases.ts";
-export type { NameSpec, NameTarget } from "./cluster/boot/names.ts";
 export { eventMessage, kubeletNamed } from "./cluster/text/event-message.ts";
 export { displayWidth, interpolate } from "./foundations/formats/wide-text.ts";
 export { formatEvent, narrate } from "./cluster/text/narrate.ts";
@@ -123,10 +106,7 @@ export type { NotSimulated } from "./foundations/kernel/not-simulated.ts";
 export { digest, ENGINE_VERSION, record, type Recording, replay, resume } from "./cluster/recording.ts";
 export {
   type AddOn,
-  type ClusterSpec,
   type NodeSpec,
-  type OutsideSpec,
-  type Taint,
   type Topology,
   bareMachines,
   cluster,
@@ -138,11 +118,10 @@ export { COREFILE } from "./addons/kubeadm/manifests.ts";
 export type { Input, World } from "./cluster/world.ts";
 export type { ApiRequest, ApiResponse, FromServer, Identity, WatchEvent } from "./api/wire.ts";
 export type { ImageProfile } from "./api/image-profile.ts";
-export { type ParsedImageProfiles, parseImageProfiles } from "./api/parse-image-profiles.ts";
-export type { KubernetesObject, ObjectMeta, StoredObject } from "./api/object.ts";
+export { parseImageProfiles } from "./api/parse-image-profiles.ts";
+export type { KubernetesObject, StoredObject } from "./api/object.ts";
 export { issue as issueCertificate, nameOf as certificateName } from "./api/x509/certificate.ts";
 export { AUTHORITY_CERTIFICATE, CLUSTER_AUTHORITY } from "./api/x509/cluster-authority.ts";
-export type { Status } from "./api/status.ts";
 export { celProblem, celValue, evaluateCel } from "./cluster/queries/expressions.ts";
 export { builtInKinds, resourceKindOf } from "./api/resource-kind.ts";
 export { structMembers } from "./api/go/json.ts";
@@ -157,25 +136,10 @@ export { sortedDeeply } from "./api/sorted-deeply.ts";
 export type { ObjectReference } from "./foundations/kernel/note.ts";
 export type { TraceLine } from "./foundations/kernel/trace.ts";
 export type { Millis } from "./foundations/kernel/process.ts";
-export type { Answer, Exchange } from "./network/stack/exchange.ts";
 export { type Cidr, contains, formatIpv4, parseCidr, parseIpv4, sizeOf } from "./network/stack/address.ts";
-export {
-  type BalancingLayer,
-  ipvsLegs,
-  type IpvsMode,
-  type Leg,
-  maySplit,
-  type Party,
-  type Sent,
-} from "./network/stack/balancing.ts";
-export { type ClusterPlan, countPlan, hostsIn, overlaps, type PlanCounts } from "./network/stack/plan.ts";
-export {
-  type AddressClass,
-  classOf,
-  type SpecialBlock,
-  specialBlockOf,
-  specialBlocks,
-} from "./network/stack/special-registry.ts";
+export { type BalancingLayer, ipvsLegs, type IpvsMode, maySplit, type Sent } from "./network/stack/balancing.ts";
+export { countPlan, hostsIn, overlaps, type PlanCounts } from "./network/stack/plan.ts";
+export { classOf, specialBlockOf, specialBlocks } from "./network/stack/special-registry.ts";
 export { defaultPodSpec } from "./control-plane/apiserver/registry/pod/defaults.ts";
 export { majorityOf } from "./control-plane/raft/quorum.ts";
 export { albRules, matchesAlbRule } from "./addons/aws-load-balancer/rules.ts";
@@ -186,13 +150,13 @@ export { jsonErrorOffset } from "./api/json-problem.ts";
 export { findYamlSlip, type YamlSlip } from "./api/yaml/slips/slips.ts";
 export { printYaml } from "./api/yaml/print.ts";
 export { applyMergePatch, createMergePatch } from "./api/patches/merge-patch.ts";
-export { parseYaml, type ParsedYaml, positionOf, YAML_BYTES_MAX, type YamlError } from "./api/yaml/yaml.ts";
+export { parseYaml, positionOf, YAML_BYTES_MAX, type YamlError } from "./api/yaml/yaml.ts";
 export { unifiedHunks } from "./foundations/formats/line-diff/line-edits.ts";
 export { gunzipFile } from "./foundations/formats/gzip.ts";
 export { helmIgnoreRules, isIgnoredByHelm } from "./clients/helm/ignore.ts";
 export { kubectl } from "./clients/kubectl/kubectl.ts";
 export { needsMoreInput, parseScript } from "./foundations/posix/shell/parser.ts";
-export type { Command, CommandAnswer, CommandAsk, Invocation } from "./clients/library/command.ts";
+export type { CommandAnswer, CommandAsk } from "./clients/library/command.ts";
 export { DESCRIPTIONS_PATH, HELP_PATH, type Manuals, manualsFor } from "./clients/library/manuals.ts";
 export { profileNaming } from "./api/image-profile.ts";
 export { applyStrategicMergePatch } from "./api/patches/strategic-merge-patch.ts";

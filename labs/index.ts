@@ -1,7 +1,7 @@
 // What the page, the worker and the CLI import. The package publishes only the names in public.ts.
 
 // The book's content, and finding an exercise by its id.
-export { chapters, experiments, labs, misconceptions, quizzes } from "./catalog/contents.ts";
+export { chapters, labs, misconceptions, quizzes } from "./catalog/contents.ts";
 export { chapterOf, quizOfChapter } from "./chapters/index.ts";
 export type { Chapter } from "./model/chapter.ts";
 export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
@@ -47,7 +47,6 @@ export { withLog } from "./checks/step-log.ts";
 export { runSchedule } from "./grading/schedule.ts";
 export {
   begin,
-  EVENTS_MAX,
   givenBy,
   grade,
   type GradeOptions,
@@ -79,14 +78,7 @@ export { isComplete } from "./grading/complete-line.ts";
 export { answerAmong, FILE_BYTES_MAX, type FileSource, selectAnswer } from "./grading/answer-files.ts";
 
 // Replaying a run, and stepping into it.
-export {
-  beginPlaying,
-  hasPlayed,
-  type Playing,
-  playingOf,
-  playStep,
-  type TranscriptLine,
-} from "./demonstrations/player.ts";
+export { hasPlayed, type Playing, playingOf, playStep, type TranscriptLine } from "./demonstrations/player.ts";
 export { CASE_NAMES, describeFaults, replayTextIn } from "./demonstrations/remarks.ts";
 export { recordRuns } from "./grading/replay/recording.ts";
 export { recordTestRun } from "./grading/replay/test-run.ts";
@@ -162,7 +154,6 @@ export {
   sentenceIn,
 } from "./text/sentence.ts";
 export {
-  languages,
   phraseOf,
   predictionWordsOf,
   sentenceOf,
@@ -170,7 +161,6 @@ export {
   storyOf,
   taskOf,
   titleOf,
-  wordsIn,
   wordsWith,
 } from "./text/lookup.ts";
 export { allowedChangesOf, requirementsOf, rulesOf } from "./text/rules.ts";
@@ -199,10 +189,8 @@ export { casesOf } from "./verify/cases.ts";
 export { trialsOf } from "./verify/verify-lab.ts";
 export { type Mutation, mutationOf, mutationTrials } from "./verify/verify-mutants.ts";
 export { compileLab, type CustomLab } from "./format/compile.ts";
-export { LAB_SCHEMA } from "./format/schema/schema-v1.ts";
-export { CASES_SCHEMA, parseCases } from "./format/cases.ts";
+export { parseCases } from "./format/cases.ts";
 export { referenceOf } from "./format/reference.ts";
-export { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./format/schema/schema.ts";
 export {
   CUSTOM,
   type KnownAnswer,
@@ -216,7 +204,7 @@ export { customTrialsOf, problemInSetUp } from "./verify/verify-custom-lab.ts";
 // Quizzes.
 export { beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from "./model/item.ts";
 export { judgeItem } from "./model/judge-item.ts";
-export { judgeAnswer, type JudgedRun } from "./kinds/quiz/judge-answer.ts";
+export type { JudgedRun } from "./kinds/quiz/judge-answer.ts";
 export { excuseCommand } from "./kinds/quiz/excuse-command.ts";
 export { isSlipInFix } from "./kinds/quiz/excuse-fix.ts";
 export { withUnfilteredOutput } from "./kinds/quiz/unfiltered.ts";
@@ -307,7 +295,6 @@ export {
   type DrillPlan,
   type DrillRefusal,
   drillReportOf,
-  drillWordsOf,
   planDrills,
   replayDrill,
   type ReplayedDrill,
@@ -344,5 +331,4 @@ export {
 } from "./kinds/drill/report.ts";
 export { type DrillSentence, drillSentence, type DrillText, drillTextIn } from "./kinds/drill/text/catalog.ts";
 export { pasteProblemIn } from "./kinds/drill/input/pasted-text.ts";
-export { kustomizationReferences } from "./kinds/drill/input/kustomization-references.ts";
 export { kustomizationsOf } from "./kinds/drill/input/sources.ts";

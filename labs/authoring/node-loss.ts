@@ -2,7 +2,7 @@ import { type Fault, objectAt, type Topology, view, type World } from "@workbook
 import { podAt } from "./small-world.ts";
 import { GRADED_CONTROLLERS } from "../grading/stage.ts";
 import { podNamesOf } from "../checks/pod-lines.ts";
-import { advance, advanceWhen, inject } from "../checks/unrecorded.ts";
+import { advance, inject } from "../checks/unrecorded.ts";
 
 /** The topology settings that a graded cluster needs to detect a lost node and evict its Pods. */
 export const NODE_MONITORING_TOPOLOGY: Pick<Topology, "heartbeats"> & { readonly controllers: readonly string[] } = {
@@ -41,12 +41,4 @@ export function countReadyElsewhere(world: World, app: string, node: string, bef
   const old = before === undefined ? [] : podNamesOf(before, app);
   const names = new Set(podNamesOf(world, app).filter((name) => !old.includes(name)));
   return view(world).pods.filter((pod) => names.has(pod.name) && pod.node !== node && pod.isReady).length;
-}
-
-const WAIT_TIMEOUT_MILLIS = 480_000;
-
-/** Returns the seconds until the condition holds, rounded to a tenth, or NaN after eight minutes. */
-export function secondsUntil(from: World, holds: (world: World) => boolean): number {
-  const { world, isReached } = advanceWhen(from, holds, WAIT_TIMEOUT_MILLIS);
-  return isReached ? Math.floor((world.simulation.now - from.simulation.now) / 100 + 0.5) / 10 : Number.NaN;
 }

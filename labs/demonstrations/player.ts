@@ -1,7 +1,5 @@
 import { advance, type Input, type Millis, open, outcomeOf, record, type World } from "@workbook/engine";
-import { recordRuns } from "../grading/replay/recording.ts";
 import type { Lab } from "../model/lab.ts";
-import type { Run } from "../model/run.ts";
 import { HOME } from "../scenario/environment.ts";
 import type { ScenarioFrame, Mark, Recording } from "../scenario/recording.ts";
 import type { Translation } from "../text/translation.ts";
@@ -31,15 +29,6 @@ type Cue =
   | ScenarioFrame
   | { readonly kind: "slice"; readonly until: Millis }
   | { readonly kind: "sleep"; readonly millis: Millis };
-
-/**
- * Records one of a lab's runs, as the grader does, and starts playing it. `opened` is the cluster that grading starts
- * from.
- */
-export function beginPlaying(lab: Lab, run: Run, opened: World): Playing {
-  const [recording = { start: opened, frames: [] }] = recordRuns(lab, [run], opened);
-  return playingOf(recording);
-}
 
 export function playingOf(recording: Recording): Playing {
   const { start } = recording;

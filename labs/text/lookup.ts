@@ -7,14 +7,6 @@ import { type Sentence, sentenceIn } from "./sentence.ts";
 import { fill, type LabWords, type PredictionWords, type Words } from "./words.ts";
 import { english, withCommon } from "./english.ts";
 
-/** The languages that are built in. `wordsFrom` makes the words of any other. */
-export const languages: readonly Words[] = [english];
-
-/** Returns the texts of a built-in language, falling back to English. */
-export function wordsIn(language: string): Words {
-  return languages.find((words) => words.language === language) ?? english;
-}
-
 /** Adds the texts of custom or generated labs to `base`. */
 export function wordsWith(
   extraLabs: readonly { readonly lab: Lab; readonly words: LabWords }[],

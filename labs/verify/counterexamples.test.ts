@@ -14,16 +14,12 @@ const withoutQuestion = misconceptions.filter(
   ({ counterexample }) => !questions.some(({ run }) => run === counterexample),
 );
 
-// `experiments` is a published export, so it keeps those that the book no longer uses.
-test("an experiment that neither confirms a key nor disproves a misconception keeps its released result", async () => {
+test("every experiment confirms a key or disproves a misconception", () => {
   const used = new Set([
     ...questions.map(({ run }) => run),
     ...withoutQuestion.map(({ counterexample }) => counterexample),
   ]);
-  const lines = Object.entries(experiments)
-    .filter(([name]) => !used.has(name))
-    .map(([name, run]) => `${name} → ${run({})}\n`);
-  await expect(lines.toSorted().join("")).toMatchFileSnapshot("./unused-experiments.txt");
+  expect(Object.keys(experiments).filter((name) => !used.has(name))).toEqual([]);
 });
 
 test("a counterexample that no question runs still has the result that disproves its misconception", async () => {

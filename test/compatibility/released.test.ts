@@ -1,5 +1,4 @@
-// What the releases promised to programs and to stored files. test/e2e/released.e2e.ts holds the promises that need a browser.
-import { spawnSync } from "node:child_process";
+// The ids and files that users of earlier releases have stored. test/e2e/released.e2e.ts holds the promises that need a browser.
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,33 +17,6 @@ function listed(file: string): readonly string[] {
 }
 
 const workbook = (...argv: readonly string[]): Promise<WorkbookResult> => runWorkbook(join(released, "stored"), argv);
-
-test("every released export can be imported by Node.js", () => {
-  // A process of its own resolves the packages as a user's program does, without the test runner's loader.
-  const program = `for (const entry of new Set(process.argv.slice(1)))
-    for (const name of Object.keys(await import(entry))) console.log(entry, name);`;
-  const entries = listed("exports.txt").map((line) => line.replace(/ .*/, ""));
-  const options = { cwd: import.meta.dirname, encoding: "utf8" } as const;
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ["--input-type=module", "-e", program, ...entries],
-    options,
-  );
-  expect(status, stderr).toBe(0);
-  const present = new Set(stdout.split("\n"));
-  expect(listed("exports.txt").filter((line) => !present.has(line))).toEqual([]);
-});
-
-test("every released command and flag is in the help", async () => {
-  const missing: string[] = [];
-  for (const line of listed("commands.txt")) {
-    const [command = "", flag] = line.split(" ");
-    const { code, out } = await workbook(command, "--help");
-    const flags: readonly string[] = out.match(/--[\w-]+/g) ?? [];
-    if (code !== 0 || (flag !== undefined && !flags.includes(flag))) missing.push(line);
-  }
-  expect(missing).toEqual([]);
-});
 
 interface Catalogue {
   readonly chapters: readonly { readonly id: string; readonly number: number }[];

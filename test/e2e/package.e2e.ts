@@ -93,13 +93,15 @@ void (() => grade("${LAB}"));
 `;
   writeFileSync(join(home, "script.mjs"), script);
   expect(typed("node script.mjs").stdout).toBe("node/worker-1\n true\n");
-  const published = typed(
-    `node --input-type=module -e 'console.log(...Object.keys(await import("kube-workbook/labs")))'`,
-  );
-  const released = readFileSync(join(ROOT, "test/released/exports.txt"), "utf8").match(/(?<=^@workbook\/labs )\w+/gm)!;
-  expect(published.stdout.trim().split(" ")).toEqual(expect.arrayContaining(released));
   const options = ["--noEmit", "--strict", "--checkJs", "--module", "nodenext", "script.mjs"];
   succeed(home, process.execPath, join(ROOT, "node_modules/typescript/bin/tsc"), ...options);
+});
+
+test("the guide's script lists the nodes and grades an answer @ci", () => {
+  const guide = readFileSync(join(ROOT, "docs/guide/install.md"), "utf8");
+  writeFileSync(join(home, "guide.mjs"), /(?<=```js\n)[^]*?(?=```)/.exec(guide)?.[0] ?? "");
+  const { stdout, stderr } = typed("node guide.mjs");
+  expect(stdout, stderr).toMatch(/^NAME .*\nworker-1 +Ready .*\nworker-2 +Ready .*\n\n\d+ [1-9]\d*\n$/);
 });
 
 async function addressOfBook(): Promise<string> {

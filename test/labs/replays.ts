@@ -1,6 +1,6 @@
 // Checks that the replay shown to the learner is the run that was graded.
 import { isDeepStrictEqual } from "node:util";
-import { trace, views, type World } from "@workbook/engine";
+import { trace, viewFacts, type World } from "@workbook/engine";
 import * as workbook from "@workbook/labs";
 import type { Finding, Lab, Playing, Prediction, Report, Submission } from "@workbook/labs";
 import { expect } from "vitest";
@@ -68,7 +68,7 @@ export function expectPredictionReplays({ lab, prepared }: TrialGrader) {
     );
   if (lab.kind === "packet-trace prediction" && played.length > 0 && lab.views?.includes("network")) {
     const packets = played.flatMap(
-      ({ start, world }) => views.network(world, start.simulation.trace?.line.id).exchanges,
+      ({ start, world }) => viewFacts.network(world, start.simulation.trace?.line.id).exchanges,
     );
     expect(packets.length, "shows a packet").toBeGreaterThan(0);
   }

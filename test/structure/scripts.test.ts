@@ -7,10 +7,6 @@ import { isCheckout, ROOT } from "../../src/tools/testing/repository.ts";
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
 
-test("each npm script that a released README or guide names still exists", () => {
-  expect(Object.keys(scripts)).toEqual(expect.arrayContaining(read("test/released/scripts.txt").trim().split("\n")));
-});
-
 test("each npm script starts files that exist", () => {
   const files = Object.values(scripts).flatMap((line) => line.match(/\b(?:src|test)\/\S+/g) ?? []);
   expect(files.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);

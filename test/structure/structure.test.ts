@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { isCheckout } from "../../src/tools/testing/repository.ts";
 import { DIRECTORY_LAYERS } from "./directory-layers.ts";
 import * as rules from "./rules.ts";
-import { codeOf, readTree, type SourceFile, top } from "./tree.ts";
+import { readTree, type SourceFile, top } from "./tree.ts";
 
 const tree = ["docs", "engine", "labs", "src", "test"].flatMap(readTree);
 
@@ -330,13 +330,6 @@ test.skipIf(!isCheckout(top))("nothing else stands at the top of the repository"
   const dots =
     /^$|^\.(gitignore|gitattributes|npmrc|oxlintrc\.json|oxfmtrc\.json|markdownlint-cli2\.jsonc|browserslistrc)$/;
   expect([...found].filter((name) => !entries.includes(name) && !dots.test(name))).toEqual([]);
-});
-
-test.each(["engine", "labs"])("the published names and types of %s change only on purpose", async (name) => {
-  const code = codeOf(tree.find(({ path }) => path === `${name}/public.ts`)!);
-  expect(code).not.toMatch(/export (?!\{|const )/);
-  const names = code.match(/(?<=export \{[^}]*)\w+(?=,|\s*\})|(?<=export const )\w+/g)!.toSorted();
-  await expect(`${names.join("\n")}\n`).toMatchFileSnapshot(`./${name}-exports.txt`);
 });
 
 test("no style sheet has :has() on the root, with which Chromium restyles the whole page after every change", () => {

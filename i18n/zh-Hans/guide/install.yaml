@@ -70,11 +70,23 @@ nodejs-for-the-build:
     | 公司有自己的证书颁发机构 | 设置 npm 的 `cafile` 或 `NODE_EXTRA_CA_CERTS`。这时下载可能需要 `curl`。 |
     | 系统使用 musl，例如 Alpine | 如果不是 x64，就用系统自带的软件包安装 Node.js 24，因为官方没有对应的版本。 |
 use-it-from-a-script:
-  source: t7rog2
-  linted: 1ik9bt
+  source: lingd0
+  linted: evr9jv
   text: |-
     ## 在脚本中使用
 
-    `kube-workbook/engine` 是模拟器，`kube-workbook/labs` 是评分器。两者都是 ES 模块，附带 TypeScript 类型定义。标为已弃用的名称仍然可用，但新脚本一般用不到它们。
+    `kube-workbook/engine` 是模拟器，`kube-workbook/labs` 是评分器。两者都是 ES 模块，附带 TypeScript 类型定义。
 
     [[1]]
+
+    world 是不可变的值，因此修改集群的函数会返回一个新的 world，例如 `exec(world, line).world`。各函数的说明见类型定义。如果某次更新导致使用这些名称的脚本无法运行，`CHANGELOG.md` 会给出升级步骤。
+
+    | 用途 | 模块 | 名称 |
+    | --- | --- | --- |
+    | 启动集群 | `engine` | `boot`、`workers`、`cluster`、`kubeadmCluster` |
+    | 修改集群 | `engine` | `exec`、`request`、`writeFile`、`inject`、`advance`、`advanceWhen` |
+    | 读取集群 | `engine` | `objectAt`、`objectsIn`、`view`、`trafficOf`、`containerLogs`、`trace`、`narrate`、`notSimulatedSince` |
+    | 录制和回放 | `engine` | `record`、`replay`、`digest` |
+    | 查找练习 | `labs` | `chapters`、`chapterOf`、`labs`、`labOf`、`quizzes`、`quizOfChapter` |
+    | 开始练习并评分 | `labs` | `startOf`、`starterOf`、`grade`、`pointsOf`、`judgeItem` |
+    | 显示任务或结果 | `labs` | `titleOf`、`taskOf`、`sentenceOf`、`storyOf` |

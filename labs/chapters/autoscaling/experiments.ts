@@ -79,21 +79,6 @@ function replicasOf(world: World, plural = "deployments", group = "apps"): numbe
 
 const replicasForUsage: Experiment = ({ uses = 70 }) => replicasOf(runWithHpa({ uses: Number(uses) }));
 
-/** Each Pod uses 80% of its CPU request, which is 20% of its limit. */
-function shareOfRequests(): number {
-  const pods = stressWorkload({ replicas: 2, uses: 200, requests: "cpu: 250m" }).replace(
-    "resources: {",
-    'resources: { limits: { cpu: "1" },',
-  );
-  return replicasOf(
-    applyAndWait(
-      applyAndWait(worldOf(ONE_NODE, { addOns: ["metrics-server"] }), pods, 45 * SECOND),
-      hpa(),
-      20 * SECOND,
-    ),
-  );
-}
-
 function scaleDownTiming(): string {
   const world = runWithHpa({ uses: 10 });
   const hasShrunk = replicasOf(advance(world, { for: MINUTE })) < 3;
@@ -228,7 +213,6 @@ function fromZero(): string {
 
 export const experiments: Experiments = {
   "autoscaling-within-a-tenth": () => replicasForUsage({ uses: 54 }),
-  "autoscaling-share-of-requests": shareOfRequests,
   "autoscaling-shrinks": scaleDownTiming,
   "autoscaling-without-requests": withoutRequests,
   "autoscaling-one-pod-waits": replicasWithPendingPod,

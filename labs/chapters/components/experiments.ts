@@ -72,14 +72,6 @@ function servesCustomers(world: World): boolean {
   return late !== undefined && late.requests > (early?.requests ?? 0) && late.failed === (early?.failed ?? 0);
 }
 
-function controllersDeadDelete(): string {
-  const dead = killProcesses(shopWithTraffic(), CONTROLLERS);
-  const deleted = advance(afterCommands(dead, `kubectl delete pod ${podNamesOf(dead, "shop")[0] ?? ""} --wait=false`), {
-    for: MINUTE,
-  });
-  return areReady(deleted, "shop", 1) ? "replaced" : "missing";
-}
-
 function proxiesDead(): string {
   return servesCustomers(killProcesses(shopWithTraffic(), PROXIES)) ? "answered" : "stopped";
 }
@@ -135,13 +127,6 @@ function nodeStatusWrites(): string {
   return writes <= 4 ? "rare" : "as-often";
 }
 
-function runtimeOfNode(): string {
-  const nodes = objectsIn(worldOf([{ name: "worker-1" }]), { plural: "nodes" }) as readonly {
-    readonly status?: { readonly nodeInfo?: { readonly containerRuntimeVersion?: string } };
-  }[];
-  return nodes[0]?.status?.nodeInfo?.containerRuntimeVersion?.split(":")[0] ?? "";
-}
-
 function componentStatusesWarns(): string {
   const { stderr } = exec(worldOf([{ name: "worker-1" }]), "kubectl get componentstatuses");
   return stderr.includes("deprecated in v1.19+") ? "deprecated" : "fine";
@@ -172,14 +157,12 @@ function sameWithoutKubectl(): string {
 }
 
 export const experiments: Experiments = {
-  "components-controllers-dead-delete": controllersDeadDelete,
   "components-proxies-dead": proxiesDead,
   "components-proxies-dead-pod-ip": proxiesDeadPodIp,
   "components-controllers-without-scheduler": controllersWithoutScheduler,
   "components-logs-without-kubelet": logsWithoutKubelet,
   "components-lease-renewals": leaseRenewals,
   "components-node-status-writes": nodeStatusWrites,
-  "components-runtime": runtimeOfNode,
   "components-component-statuses": componentStatusesWarns,
   "components-metrics": metricsServed,
   "components-nodes": nodesOfCluster,

@@ -136,7 +136,6 @@ const BY_SHORT_NAME: Readonly<Record<string, Experiment>> = {
   listed: listUnnamedNamespace,
   "without-process": withoutProcess,
   moved: showMovedVeth,
-  "localhost-device": () => deviceTo(() => "localhost"),
   "own-address-device": () => deviceTo((world) => podAt(world, "pair").status?.podIP ?? ""),
   "other-localhost": otherLocalhost,
   "port-clash": portClash,

@@ -47,11 +47,6 @@ function twoDataCenters(): string {
   return acceptsWrites(withoutDataCenter(bootDataCenters([3, 0, 3]), "centre-3")) ? "taken" : "refused";
 }
 
-/** City A fails, which leaves one member of five. */
-function lastMember(): string {
-  return acceptsWrites(withoutCity(bootDataCenters(), "a")) ? "goes-on" : "waits";
-}
-
 /** Measures the write latency with the leader in city B. */
 function farLeader({ line = 30, disk = 2 }: Values): number {
   const latencies = { lineMillis: Number(line), diskMillis: Number(disk) };
@@ -182,11 +177,6 @@ function compareRpoAndRto(_: Values, lab: LabNamed): string {
   return dataLossSeconds({ lag: 8 }, lab) === staleDnsSeconds({ ttl: 60 }, lab) ? "same" : "differ";
 }
 
-/** The Pods of the side without a majority, five minutes after the cut. */
-function cutOffPods(): string {
-  return runningReplicasIn(partitionFor(withShop(1), 5 * MINUTE), "city-b") > 0 ? "run-on" : "stop";
-}
-
 /** Counts the replicas in both cities ten minutes into a partition. `replicas` must be even. */
 function totalReplicas({ replicas = 4 }: Values): number {
   const cut = partitionFor(withShop(1, Number(replicas)), 10 * MINUTE);
@@ -200,7 +190,6 @@ function nearMajority(): string {
 
 export const experiments: Experiments = {
   "recovery-two-centres": twoDataCenters,
-  "recovery-last-member": lastMember,
   "recovery-far-leader": farLeader,
   "recovery-spare-centre": latencyWithoutSecondCenter,
   "recovery-learner": learner,
@@ -214,7 +203,6 @@ export const experiments: Experiments = {
   "recovery-after-the-cut": afterPartitionHeals,
   "recovery-sync": syncReplicaCutOff,
   "recovery-two-numbers": compareRpoAndRto,
-  "recovery-cut-off-pods": cutOffPods,
   "recovery-copies": totalReplicas,
   "recovery-near-majority": nearMajority,
 };

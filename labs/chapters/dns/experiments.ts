@@ -28,10 +28,6 @@ function resolvesTo(lab: LabNamed, name: string): string {
   return first.startsWith("10.96.") ? "cluster-ip" : "pods";
 }
 
-function unreadyEndpoints(_: Values, lab: LabNamed): string {
-  return recordsOf(withShopServices(lab), `db.${ZONE}`).includes("10.244.9.3") ? "all" : "ready";
-}
-
 function unnamedPort(_: Values, lab: LabNamed): string {
   return recordsOf(withShopServices(lab), `_smtp._tcp.mail.${ZONE}`, "SRV").length === 0 ? "named" : "all";
 }
@@ -122,9 +118,7 @@ function recordSource(_: Values, lab: LabNamed): string {
 
 export const experiments: Experiments = {
   "dns-cluster-ip": (_, lab) => resolvesTo(lab, "web"),
-  "dns-headless": (_, lab) => resolvesTo(lab, "db"),
   "dns-nobody-ready": (_, lab) => resolvesTo(lab, "lazy"),
-  "dns-unready": unreadyEndpoints,
   "dns-unnamed-port": unnamedPort,
   "dns-missing-record": missingRecord,
   "dns-pod-name": podName,

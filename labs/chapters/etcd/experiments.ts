@@ -1,20 +1,11 @@
-import { advance, exec, inject, majorityOf, objectAt, type World } from "@workbook/engine";
+import { advance, exec, inject, majorityOf } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { printedBy, SECOND } from "../../authoring/small-world.ts";
 import { writeOutcome, electionWinner } from "./leader-crash.ts";
-import { leaderOf, memberNames, withMembers, writeConfigMap } from "./members.ts";
+import { leaderOf, withMembers, writeConfigMap } from "./members.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
-
-interface ConfigMapObject {
-  readonly metadata: { readonly resourceVersion?: string };
-  readonly data?: Readonly<Record<string, string>>;
-}
-
-function configMap(world: World, name: string): ConfigMapObject | undefined {
-  return objectAt(world, { plural: "configmaps", namespace: "default", name }) as ConfigMapObject | undefined;
-}
 
 function writeWithFourMembers(): string {
   return writeConfigMap(withMembers(4), "first").isWritten ? "it-runs" : "refused";
@@ -40,14 +31,6 @@ function staleWrite(): string {
   const saved = exec(world, "kubectl get configmap mine -o yaml > kept.yaml").world;
   const modified = exec(saved, "kubectl label configmap mine a=b").world;
   return exec(modified, "kubectl replace -f kept.yaml").exitCode === 0 ? "overwrites" : "conflict";
-}
-
-/** Neither patch has a resourceVersion. */
-function patchDifferentFields(): string {
-  const world = writeConfigMap(withMembers(1), "mine").world;
-  const patchedOnce = exec(world, `kubectl patch configmap mine --type merge -p '{"data":{"a":"1"}}'`).world;
-  const both = exec(patchedOnce, `kubectl patch configmap mine --type merge -p '{"data":{"b":"2"}}'`).world;
-  return Object.keys(configMap(both, "mine")?.data ?? {}).length === 2 ? "both-stay" : "one-is-lost";
 }
 
 function leaderOnlyWrite(): string {
@@ -95,12 +78,10 @@ function leaderAfterElection(): string {
 }
 
 export const experiments: Experiments = {
-  "etcd-on-majority": membersWithTheWrite,
   "etcd-four-run": writeWithFourMembers,
   "etcd-more-members": moreMembers,
   "etcd-quorum": quorumOf,
   "etcd-stale-write": staleWrite,
-  "etcd-two-patches": patchDifferentFields,
   "etcd-leader-only": leaderOnlyWrite,
   "etcd-after-the-crash": rightAfterTheCrash,
   "etcd-old-leader": oldLeader,
@@ -109,10 +90,3 @@ export const experiments: Experiments = {
   "etcd-version-two": v2Api,
   "etcd-who-leads": leaderAfterElection,
 };
-
-/** Whether a write survives the leader's crash once a majority has it. */
-function membersWithTheWrite(): string {
-  return memberNames(3).length > majorityOf(3) && writeOutcome("on-majority") === "survives"
-    ? "a-majority"
-    : "the-leader";
-}

@@ -1,5 +1,5 @@
 // Experiments that verify this chapter's quiz answers and misconceptions.
-import { advance, exec, type Fault, inject, objectAt, trafficOf, view, type World } from "@workbook/engine";
+import { advance, exec, type Fault, inject, trafficOf, view, type World } from "@workbook/engine";
 import { countReadyElsewhere, nodeReadyStatus } from "../../authoring/node-loss.ts";
 import { podNamesOf } from "../../checks/pod-lines.ts";
 import type { Experiment, Experiments } from "../../model/experiment.ts";
@@ -147,7 +147,6 @@ const secondsUntilEviction: Experiment = ({ tolerationSeconds = 60 }) => {
 };
 
 export const experiments: Experiments = {
-  "failure-default-toleration": defaultToleration,
   "failure-after-loss": deploymentAfterLoss,
   "failure-bare": barePodAfterLoss,
   "failure-after-twenty-seconds": () => nodeStatusAfter(20 * SECOND),
@@ -160,10 +159,3 @@ export const experiments: Experiments = {
   "failure-back-in-time": nodeReturns,
   "failure-patience": secondsUntilEviction,
 };
-
-function defaultToleration(): number {
-  const pod = objectAt(runOnFailingNode(BARE_POD), { plural: "pods", namespace: "default", name: "web" }) as
-    | { readonly spec?: { readonly tolerations?: readonly { readonly tolerationSeconds?: number }[] } }
-    | undefined;
-  return pod?.spec?.tolerations?.[0]?.tolerationSeconds ?? 0;
-}

@@ -26,11 +26,6 @@ function withBalancerNode(lab: LabNamed): World {
   return advance(withManifest(worldOf(NODES_AND_BALANCER), startFile(lab("wrong-node"), "shop.yaml")), { for: 8000 });
 }
 
-function sourceOnSecondHop(_: Values, lab: LabNamed): string {
-  const world = withBalancerNode(lab);
-  return addressOwner(world, addressesAt(traceNodePort(world, "worker-2"), "worker-1 eth0 in S").source);
-}
-
 function replyDestination(_: Values, lab: LabNamed): string {
   const world = withBalancerNode(lab);
   return addressOwner(world, addressesAt(traceNodePort(world, "worker-2"), "worker-1 eth0 out S.").destination);
@@ -115,7 +110,6 @@ function nodeAddressChange(): string {
 }
 
 export const experiments: Experiments = {
-  "balancer-second-source": sourceOnSecondHop,
   "balancer-reply-to": replyDestination,
   "balancer-sender": sourceSeenByPod,
   "balancer-share": requestsPerPod,

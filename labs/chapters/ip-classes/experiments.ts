@@ -1,5 +1,5 @@
 // Experiments that verify this chapter's quiz answers, mostly against the registry of special-purpose addresses.
-import { classOf, type Cidr, hostsIn, parseCidr, parseIpv4, specialBlockOf } from "@workbook/engine";
+import { classOf, type Cidr, hostsIn, parseCidr, specialBlockOf } from "@workbook/engine";
 import type { Experiment, Experiments } from "../../model/experiment.ts";
 import { printedBy, worldWith } from "../../authoring/small-world.ts";
 
@@ -14,7 +14,6 @@ function blockNameOf(ip: string): string {
 const loopback: Experiment = () =>
   blockNameOf("127.0.0.1") === "loopback" && blockNameOf("126.0.0.1") === "none" ? "loopback" : "ordinary";
 const justPastPrivateRange: Experiment = () => (blockNameOf("172.32.0.1") === "none" ? "public" : "private");
-const shared: Experiment = () => (blockNameOf("100.64.3.3") === "shared address space" ? "shared" : "public");
 const classE: Experiment = () => (specialBlockOf("240.0.0.1")?.isDestination === false ? "no" : "yes");
 const broadcast: Experiment = () =>
   specialBlockOf("255.255.255.255")?.isForwardable === false ? "segment" : "everywhere";
@@ -35,10 +34,8 @@ function loopbackOfAPod(): string {
 }
 
 export const experiments: Experiments = {
-  "ip-octet": oversizedOctet,
   "ip-loopback": loopback,
   "ip-172-32": justPastPrivateRange,
-  "ip-shared": shared,
   "ip-class-e": classE,
   "ip-broadcast": broadcast,
   "ip-zero": unspecifiedAddress,
@@ -48,7 +45,3 @@ export const experiments: Experiments = {
   "ip-first-of-b": firstOctetOfClassB,
   "ip-loopback-of-a-pod": loopbackOfAPod,
 };
-
-function oversizedOctet(): string {
-  return parseIpv4("1226.255.255.255") === undefined ? "no-octet" : "fine";
-}

@@ -1,15 +1,6 @@
-import { advance, exec, type World } from "@workbook/engine";
+import { exec } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
-import {
-  afterCommands,
-  withManifest,
-  nodeOf,
-  podManifest,
-  printedBy,
-  SECOND,
-  applyAndWait,
-  worldOf,
-} from "../../authoring/small-world.ts";
+import { afterCommands, nodeOf, podManifest, printedBy, applyAndWait, worldOf } from "../../authoring/small-world.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
 
@@ -23,35 +14,6 @@ apiVersion: v1
 kind: Namespace
 metadata: { name: blue }
 `;
-const APPS = [
-  "kubectl run client --image=curlimages/curl:8.16.0 -n red --command -- sleep 100000",
-  "kubectl run web --image=nginx:1.27 -n blue --port=80 --expose",
-];
-
-/** A client in red and a server in blue. */
-function twoTeams(): World {
-  return advance(afterCommands(withManifest(worldOf(NODES, { policies: "enforced" }), TWO_TEAMS), ...APPS), {
-    for: 10 * SECOND,
-  });
-}
-
-function policy(namespace: string, name: string, spec: string): string {
-  return `---
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: { name: ${name}, namespace: ${namespace} }
-spec: { podSelector: {}, ${spec} }
-`;
-}
-
-const DENY_INGRESS = policy("blue", "closed", "policyTypes: [Ingress]");
-
-/** Resolves the other team's Service while a policy blocks access to it. */
-function resolveAcrossPolicy(): string {
-  const world = applyAndWait(twoTeams(), DENY_INGRESS);
-  const { stdout } = exec(world, "kubectl exec client -n red -- nslookup web.blue.svc.cluster.local");
-  return stdout.includes("NXDOMAIN") ? "hidden" : "found";
-}
 
 const ROLE = `---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -84,12 +46,6 @@ function podWithoutRequests(): string {
     : "refused";
 }
 
-/** An immediate "forbidden" means that the API server enforces the quota, not the scheduler. */
-function quotaEnforcer(): string {
-  const { stderr } = exec(applyAndWait(worldOf(NODES), QUOTA), "kubectl run plain --image=nginx:1.27");
-  return stderr.includes("forbidden") ? "api-server" : "scheduler";
-}
-
 /** Labels one node for a team and cordons the other, then creates a Pod without a nodeSelector. */
 function guestOnLabeledNode(): string {
   const world = afterCommands(worldOf(NODES), "kubectl label node worker-1 team=red", "kubectl cordon worker-2");
@@ -112,23 +68,9 @@ function namespacesAcrossNodes(): string {
   return first !== second && third === "kube-public worker-1" ? "cross" : "nested";
 }
 
-/** Crashes the kernel of a node that runs both teams' Pods. */
-function kernelPanic(): string {
-  const world = applyAndWait(
-    worldOf(NODES.slice(0, 1)),
-    podManifest("red") + "---\n" + podManifest("blue"),
-    5 * SECOND,
-  );
-  const crashed = afterCommands(world, "ssh worker-1 'echo c > /proc/sysrq-trigger'");
-  return exec(crashed, "kubectl exec blue -- true").exitCode === 0 ? "one" : "all";
-}
-
 export const experiments: Experiments = {
-  "isolation-foreign-name": resolveAcrossPolicy,
   "isolation-shared-role": deleteSharedRole,
   "isolation-plain-pod": podWithoutRequests,
-  "isolation-guard-of-quota": quotaEnforcer,
   "isolation-selector": guestOnLabeledNode,
   "isolation-crossing": namespacesAcrossNodes,
-  "isolation-crash": kernelPanic,
 };

@@ -1,7 +1,6 @@
 // The experiments that verify the kubelet chapter's quiz answers and misconceptions.
 import { advance, boot, exec, type Fault, inject, trace, type World } from "@workbook/engine";
-import { nodeReadyStatus, secondsUntil } from "../../authoring/node-loss.ts";
-import { startsIn } from "../../checks/pod-lines.ts";
+import { nodeReadyStatus } from "../../authoring/node-loss.ts";
 import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import {
@@ -10,7 +9,6 @@ import {
   MINUTE,
   podAt,
   podManifest,
-  printedBy,
   SECOND,
   applyAndWait,
   worldOf,
@@ -49,10 +47,6 @@ function countIdleStatusWrites({ minutes = 10 }: Values): number {
   const before = worldWithRunningPod();
   const lines = linesSince(before, advance(before, { for: Number(minutes) * MINUTE }));
   return lines.filter(({ object, facts }) => object?.kind === "Pod" && facts?.["verb"] === "patch status").length;
-}
-
-function secondsUntilNotReady(): number {
-  return secondsUntil(inject(worldWithRunningPod(), STOP_KUBELET), (now) => nodeReadyStatus(now, NODE) !== "True");
 }
 
 /** A node with an ordinary Pod and a static Pod reboots while the API server is down. Returns which of them run. */
@@ -108,31 +102,6 @@ function cniCaller(): string {
   return line?.actor.endsWith("/containerd") === true ? "runtime" : "kubelet";
 }
 
-/** The kubelet runs, and the runtime does not: does a new Pod start? */
-function startPodWithoutRuntime(): string {
-  const runtimeStopped = inject(worldOf(NODES), { kind: "kill", process: `${NODE}/containerd` });
-  const world = applyAndWait(runtimeStopped, podManifest("app"), MINUTE);
-  return startsIn(trace(world), "app").length > 0 ? "runs" : "waits";
-}
-
-/** Tests whether a new Service's ClusterIP works while the kubelet runs and kube-proxy is stopped. */
-function callServiceWithoutProxy(): string {
-  const service = `apiVersion: v1
-kind: Service
-metadata: { name: app }
-spec: { selector: { app: app }, ports: [{ port: 80, targetPort: 8080 }] }
----
-${podManifest("client").replace(/workbook.example.*/, "busybox\n      command: [sleep, infinity]")}`;
-  const world = applyAndWait(
-    inject(worldWithRunningPod(), { kind: "kill", process: `${NODE}/kube-proxy` }),
-    service,
-    10 * SECOND,
-  );
-  const address = printedBy(world, "kubectl get service app -o jsonpath={.spec.clusterIP}");
-  const { exitCode } = exec(world, `kubectl exec client -- wget -T 2 -qO- http://${address}/`);
-  return exitCode === 0 ? "answers" : "silent";
-}
-
 /** Deletes the Node object of a healthy machine, and returns when the node registers again. */
 function deleteNodeObject(): string {
   const deleted = advance(afterCommands(worldOf([...NODES, { name: "worker-2" }]), "kubectl delete node worker-2"), {
@@ -156,7 +125,6 @@ export const experiments: Experiments = {
   "kubelet-program": containerWithoutKubelet,
   "kubelet-crash": crashWithoutKubelet,
   "kubelet-quiet-writes": countIdleStatusWrites,
-  "kubelet-missed": secondsUntilNotReady,
   "kubelet-lonely-start": rebootWithoutApiServer,
   "kubelet-mirror": deleteMirrorPod,
   "kubelet-deleted": deletePodWithoutKubelet,
@@ -164,8 +132,6 @@ export const experiments: Experiments = {
   "kubelet-logs-behind-wall": logsWithPortBlocked,
   "kubelet-logs-from-afar": logsWithLaptopBlocked,
   "kubelet-network-caller": cniCaller,
-  "kubelet-without-runtime": startPodWithoutRuntime,
-  "kubelet-without-proxy": callServiceWithoutProxy,
   "kubelet-node-deleted": deleteNodeObject,
   "kubelet-calls": runtimeCallOrder,
 };

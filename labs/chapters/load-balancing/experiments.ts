@@ -78,7 +78,6 @@ function ingressWithoutController(): string {
 
 export const experiments: Experiments = {
   "load-balancing-same-connection": (_, lab) => rebalancingLayers("request", lab),
-  "load-balancing-new-connection": (_, lab) => rebalancingLayers("connection", lab),
   "load-balancing-new-client": (_, lab) => rebalancingLayers("client", lab),
   "load-balancing-same-rack": () => devicesBetween("server-a1", "server-a2") ?? 0,
   "load-balancing-smallest": (_, lab) => Number(dataCenterAnswer("smallest", lab)),

@@ -39,11 +39,6 @@ function callWithMasquerade(): string {
   return exitCode === 0 && lastClientOf(later, "shop") !== "guest" ? "answered" : "silent";
 }
 
-function sourceViaNodePort(): string {
-  const world = exec(twoNodeWorld(), `${CURL} http://worker-2:30080/`).world;
-  return lastClientOf(world, "shop").startsWith("worker-") ? "node" : "client";
-}
-
 function sourceViaClusterIp(): string {
   return lastClientOf(curlFromGuest(twoNodeWorld(), "10.96.0.50").world, "shop") === "guest" ? "client" : "node";
 }
@@ -88,7 +83,6 @@ function nodeStatusWithoutPlugin(): string {
 export const experiments: Experiments = {
   "network-model-policy": callWithDenyPolicy,
   "network-model-masqueraded": callWithMasquerade,
-  "network-model-from-outside": sourceViaNodePort,
   "network-model-service": sourceViaClusterIp,
   "network-model-routers": countRouters,
   "network-model-addresses": countPodAddresses,

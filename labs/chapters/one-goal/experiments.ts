@@ -2,15 +2,7 @@
 import { advance, boot, exec, inject, objectsIn, trafficOf, view, type World } from "@workbook/engine";
 import { podNamesOf } from "../../checks/pod-lines.ts";
 import type { Experiments } from "../../model/experiment.ts";
-import {
-  afterTyping,
-  withManifest,
-  linesSince,
-  podAt,
-  printedBy,
-  withClient,
-  worldWith,
-} from "../../authoring/small-world.ts";
+import { afterTyping, linesSince, podAt, printedBy, withClient, worldWith } from "../../authoring/small-world.ts";
 
 const SECOND = 1000;
 
@@ -73,13 +65,6 @@ function replicasAfterDeletion(): string {
   return printedBy(after, "kubectl get deployment web -o jsonpath='{.spec.replicas}'") === "2" ? "heal" : "scale";
 }
 
-function bindingCreator(): string {
-  const before = worldWith("apiVersion: v1\nkind: ConfigMap\nmetadata: { name: none }\n", SECOND);
-  const lines = linesSince(before, advance(withManifest(before, WEB), { for: 10 * SECOND }));
-  const binding = lines.find((line) => line.facts?.["verb"] === "create binding");
-  return String(binding?.facts?.["user"]).includes("kube-scheduler") ? "scheduler" : "controller";
-}
-
 function nodeFailureDelay(): string {
   const healthy = worldWith(WEB, 30 * SECOND, 2);
   const node = podAt(healthy, podNamesOf(healthy, "web")[0] ?? "").spec?.nodeName ?? "";
@@ -88,11 +73,6 @@ function nodeFailureDelay(): string {
     view(world).nodes.some((candidate) => candidate.name === node && !candidate.isReady);
   if (isNotReady(advance(dead, { for: 20 * SECOND }))) return "at-once";
   return isNotReady(advance(dead, { for: 70 * SECOND })) ? "under-a-minute" : "minutes";
-}
-
-function scaleUpDelay(): string {
-  const world = afterTyping(worldWith(WEB, 20 * SECOND), "kubectl scale deployment web --replicas=4", 5 * SECOND);
-  return view(world).pods.filter((pod) => pod.isReady).length === 4 ? "seconds" : "minutes";
 }
 
 function hangWithoutProbe(): string {
@@ -158,9 +138,7 @@ export const experiments: Experiments = {
   "goal-new-uid": compareUidsAfterDeletion,
   "goal-bare-pod": deleteBarePod,
   "goal-wish-unchanged": replicasAfterDeletion,
-  "goal-who-places": bindingCreator,
   "goal-dead-node": nodeFailureDelay,
-  "goal-scaled-by-hand": scaleUpDelay,
   "goal-hang": hangWithoutProbe,
   "goal-no-network": nodeStatusWithoutCni,
   "goal-runtime": runtimeName,

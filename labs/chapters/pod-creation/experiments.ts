@@ -1,19 +1,8 @@
 // The experiments that verify the Pod creation chapter's quiz answers and misconceptions.
-import {
-  advance,
-  advanceWhen,
-  exec,
-  inject,
-  objectsIn,
-  trace,
-  trafficOf,
-  type TraceLine,
-  type World,
-  writeFile,
-} from "@workbook/engine";
+import { advance, exec, inject, objectsIn, trace, trafficOf, type TraceLine, writeFile } from "@workbook/engine";
 import { startsIn } from "../../checks/pod-lines.ts";
 import type { Experiments } from "../../model/experiment.ts";
-import { afterTyping, linesSince, podAt, printedBy, withClient, worldWith } from "../../authoring/small-world.ts";
+import { afterTyping, linesSince, podAt, withClient, worldWith } from "../../authoring/small-world.ts";
 
 const SECOND = 1000;
 
@@ -155,8 +144,6 @@ function creationOrder(): readonly string[] {
 }
 
 export const experiments: Experiments = {
-  "creation-serial-pulls": secondsForTwoPulls,
-  "creation-node-name": nodeNameLocation,
   "creation-ip-first": whenIpIsAssigned,
   "creation-who-tells": sandboxTrigger,
   "creation-no-port": callUndeclaredPort,
@@ -170,23 +157,3 @@ export const experiments: Experiments = {
   "creation-over-quota": createOverQuota,
   "creation-order": creationOrder,
 };
-
-/** Seconds until a Pod with two images of 63 and 59 MB is ready, on a node that has neither. */
-function secondsForTwoPulls(): number {
-  const manifest = podManifest(`    - { name: one, image: "nginx:1.27" }\n    - { name: two, image: "redis:7" }\n`);
-  const { world } = advanceWhen(worldWith(manifest, 0), (now) => isReady(now), 60 * SECOND);
-  return Math.floor(world.simulation.now / SECOND + 0.5);
-}
-
-function nodeNameLocation(): string {
-  const node = printedBy(
-    worldWith(podManifest(WEB), 10 * SECOND),
-    "kubectl get pod app -o jsonpath='{.spec.nodeName}'",
-  );
-  return node === "worker-1" ? "spec" : "status";
-}
-
-function isReady(world: World): boolean {
-  const statuses = podAt(world, "app").status?.containerStatuses ?? [];
-  return statuses.length > 0 && statuses.every((status) => status.ready === true);
-}

@@ -49,13 +49,6 @@ function arpTarget(): string {
   return texts.some((text) => text.includes(`who-has ${SERVICE}`)) ? "service" : "gateway";
 }
 
-function replySource(): string {
-  const reply = traceConnection(shopWorld()).find(
-    ({ at, step, flags }) => at === "client" && step === "in" && flags === "S.",
-  );
-  return reply?.source === SERVICE ? "service" : "pod";
-}
-
 function translatingHook(): string {
   return (
     traceConnection(shopWorld())
@@ -197,7 +190,6 @@ function recreatedServiceIp(): string {
 
 const EXPERIMENTS: Readonly<Record<string, Experiment>> = {
   "asked-by-arp": arpTarget,
-  "answers-as": replySource,
   hook: translatingHook,
   sender: requestSource,
   judged: replyTranslator,

@@ -1,5 +1,5 @@
 // The experiments that verify the Pods chapter's quiz answers and misconceptions.
-import { advance, exec, inject, objectAt, objectsIn, type World } from "@workbook/engine";
+import { advance, exec, inject, objectsIn, type World } from "@workbook/engine";
 import { processesShared as sharingProcesses, volumesEverywhere } from "./as-if.ts";
 import type { Experiments, Models } from "../../model/experiment.ts";
 import { afterTyping, podAt, printedBy, worldWith } from "../../authoring/small-world.ts";
@@ -41,13 +41,6 @@ function unmountedVolumeVisibility(): string {
   return runInSidecar(world, "sh -c 'test -e /data/note || echo missing'") === "missing" ? "no" : "yes";
 }
 
-function containerAddresses(): string {
-  const world = twoContainerWorld();
-  return runInSidecar(world, "hostname -i") === printedBy(world, "kubectl exec app -c app -- hostname -i")
-    ? "one"
-    : "two";
-}
-
 function startWithoutVolume(): string {
   const world = worldWith(podManifest(APP), 20 * SECOND);
   return podAt(world, "app").status?.containerStatuses?.[0]?.ready === true ? "runs" : "waits";
@@ -60,14 +53,6 @@ function podNameVisibility(): string {
   const isInOtherHosts = printedBy(world, "kubectl exec other -- cat /etc/hosts").includes("\tapp");
   if (isInOtherHosts) return "all";
   return isInOwnHosts ? "itself" : "nobody";
-}
-
-function serviceAddress(): string {
-  const world = exec(worldWith(podManifest(APP), 20 * SECOND), "kubectl expose pod app --port=80").world;
-  const service = objectAt(world, { plural: "services", namespace: "default", name: "app" }) as
-    | { readonly spec?: { readonly clusterIP?: string } }
-    | undefined;
-  return service?.spec?.clusterIP === podAt(world, "app").status?.podIP ? "pod" : "virtual";
 }
 
 const SHOP = `apiVersion: apps/v1
@@ -117,13 +102,10 @@ function exitZeroWithPolicyNever(): string {
 }
 
 export const experiments: Experiments = {
-  "pods-sandbox-changes-ip": ipAfterSandboxLoss,
   "pods-processes-shared": firstProcessWhenShared,
   "pods-volume": unmountedVolumeVisibility,
-  "pods-one-address": containerAddresses,
   "pods-without-volume": startWithoutVolume,
   "pods-own-hosts-file": podNameVisibility,
-  "pods-service-address": serviceAddress,
   "pods-bare-deleted": deleteBarePod,
   "pods-dead-node": podAfterNodeFailure,
   "pods-exit-zero-never": exitZeroWithPolicyNever,
@@ -133,10 +115,3 @@ export const models: Models = {
   "pods/pid-is-shared": { asIf: sharingProcesses },
   "pods/volumes-are-everywhere": { asIf: volumesEverywhere },
 };
-
-function ipAfterSandboxLoss(): string {
-  const before = worldWith(podManifest(APP), 20 * SECOND);
-  const killed = { kind: "container", namespace: "default", pod: "app", change: "sandbox" } as const;
-  const after = advance(inject(before, killed), { for: 30 * SECOND });
-  return podAt(before, "app").status?.podIP === podAt(after, "app").status?.podIP ? "same" : "new";
-}

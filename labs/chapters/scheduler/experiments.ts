@@ -80,10 +80,6 @@ function pinnedPod(name: string, node: string, container = "", image = "web-app"
   return podManifest(name, `  nodeName: ${node}\n`, image) + container;
 }
 
-function placedBeside(existingPods: string): string {
-  return nodeOf(applyAndWait(applyAndWait(worldOf(TWO_NODES), existingPods, 30 * SECOND), podManifest("app")), "app");
-}
-
 /** The Pods on both nodes have equal requests, but one leaks memory. The nodes tie if the scheduler ignores usage. */
 function placeWithUnequalUsage(): string {
   const requests = "      resources: { requests: { memory: 512Mi } }\n";
@@ -92,11 +88,6 @@ function placeWithUnequalUsage(): string {
   const world = applyAndWait(applyAndWait(worldOf(TWO_NODES), existingPods, 2 * MINUTE), podManifest("app"));
   if (schedulingTableOf(world, "app")?.ties === 2) return "either";
   return nodeOf(world, "app") === "node-b" ? "frugal" : "hungry";
-}
-
-/** One node has an idle Pod with a CPU request, and the other is empty. */
-function placeBesideIdleRequest(): string {
-  return placedBeside(pinnedPod("sleeper", "node-a", requestsYaml('"2"'))) === "node-b" ? "empty" : "either";
 }
 
 function placeBesideBestEffort(): string {
@@ -212,12 +203,6 @@ function scheduleWithoutKubeletAccess(): string {
     : "pending";
 }
 
-function barePodAfterNodeLoss(): string {
-  const running = applyAndWait(worldOf(TWO_NODES), pinnedPod("app", "node-a"), 5 * SECOND);
-  const lost = advance(inject(running, { kind: "crash-host", host: "node-a" }), { for: 20 * MINUTE });
-  return nodeOf(lost, "app") === "node-b" ? "moved" : "not-moved";
-}
-
 function replicaAfterNodeLoss(): string {
   const running = applyAndWait(
     afterCommands(worldOf(TWO_NODES), "kubectl cordon node-b"),
@@ -293,7 +278,6 @@ export const experiments: Experiments = {
   "scheduler-better-node": podAfterBetterNodeAppears,
   "scheduler-tie-draws": tieBreaking,
   "scheduler-use-is-not-seen": placeWithUnequalUsage,
-  "scheduler-request-is-use": placeBesideIdleRequest,
   "scheduler-best-effort-counts": placeBesideBestEffort,
   "scheduler-preference-closed": preferCordonedNode,
   "scheduler-heals-without": healsWithoutScheduler,
@@ -306,7 +290,6 @@ export const experiments: Experiments = {
   "scheduler-default-spread": defaultSpread,
   "scheduler-one-pod-one-node": onePodOneNode,
   "scheduler-cut-off": scheduleWithoutKubeletAccess,
-  "scheduler-bare-pod-lost": barePodAfterNodeLoss,
   "scheduler-replaced": replicaAfterNodeLoss,
   "scheduler-most-allocated": mostAllocated,
   "scheduler-bind-order": bindOrder,

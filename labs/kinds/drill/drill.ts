@@ -5,8 +5,6 @@ import { runSchedule } from "../../grading/schedule.ts";
 import { recordFailure } from "../../grading/replay/shrink.ts";
 import type { Drawn, Lab } from "../../model/lab.ts";
 import type { Recording } from "../../scenario/recording.ts";
-import type { Translation } from "../../text/translation.ts";
-import type { LabWords } from "../../text/words.ts";
 import { readAcceptances } from "./accepted.ts";
 import { contradictionsIn, warningsOn } from "./contradictions.ts";
 import { findSubjects } from "./find.ts";
@@ -37,7 +35,7 @@ import { redact } from "./secrets.ts";
 import { missingClasses, missingTargets, standInsFor } from "./stand-ins.ts";
 import type { Subject } from "./subject.ts";
 import { containersOf, surroundingsOf } from "./surroundings.ts";
-import { type DrillSentence, drillTextIn, sentence } from "./text/catalog.ts";
+import { type DrillSentence, sentence } from "./text/catalog.ts";
 import { emptyCluster, refusalOf } from "./tools.ts";
 import {
   beginDrill,
@@ -221,32 +219,6 @@ export function replayDrill(plan: DrillPlan, { workload, drill, drawn, patch = "
     ? { start: context.before, frames: runSchedule(context, drawn).frames }
     : recordFailure(context, drill, drawn);
   return { lab: grading.lab, recording, subjects: [drill], drawn, observed: observedIn(judgement), passed };
-}
-
-const TOLD = [
-  "release-new",
-  "release-broken",
-  "release-slow",
-  "drain",
-  "pods-wait",
-  "power-lost",
-  "power-returns",
-] as const;
-
-/** The texts of a drill's lab, for its replay: the title, the check and the story. */
-export function drillWordsOf(id: DrillId, translation?: Pick<Translation, "catalogs">): LabWords {
-  const text = drillTextIn(translation);
-  return {
-    title: text[`title ${id}`](),
-    task: text[`event ${id}`](),
-    terms: [],
-    predictions: {},
-    checks: { [id]: { title: text[`passes ${id}`](), proves: "" } },
-    messages: {},
-    story: Object.fromEntries(TOLD.map((told) => [told, text[`story ${told}`]()])),
-    hints: [],
-    simplified: [text.disclaimer(), text.assumedCluster()],
-  };
 }
 
 /** The sentences to show beside a workload's results. */

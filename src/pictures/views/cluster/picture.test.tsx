@@ -1,4 +1,4 @@
-import { advance, boot, exec, inject, views, workers, type World } from "@workbook/engine";
+import { advance, boot, exec, inject, viewFacts, workers, type World } from "@workbook/engine";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Cluster } from "./cluster.tsx";
@@ -11,7 +11,7 @@ const web = run(
 
 /** The picture for a phone, which is the first of the two that the server draws. */
 function drawn(world: World): string {
-  return renderToStaticMarkup(<Cluster data={views.cluster(world)} options={{}} />).split("</svg>")[0] ?? "";
+  return renderToStaticMarkup(<Cluster data={viewFacts.cluster(world)} options={{}} />).split("</svg>")[0] ?? "";
 }
 
 test("a new endpoint gets no line until kube-proxy has written its rule", () => {
@@ -38,7 +38,7 @@ test("Pods without a node are not drawn in one", () => {
 });
 
 test("the server draws the picture as high as its place", () => {
-  const picture = renderToStaticMarkup(<Cluster data={views.cluster(web)} options={{ height: "240" }} />);
+  const picture = renderToStaticMarkup(<Cluster data={viewFacts.cluster(web)} options={{ height: "240" }} />);
   expect(picture.match(/<svg width="\d+" height="\d+"[^>]*data-unmeasured/g)?.join()).toMatch(
     /height="240".*height="240"/,
   );
@@ -52,7 +52,7 @@ test("a paused figure shows the failures of its moment", () => {
     ratePerSecond: 10,
   } as const;
   const world = run(inject(web, { kind: "traffic", client }), "kubectl scale deploy web --replicas=0");
-  expect(renderToStaticMarkup(<Cluster data={views.cluster(world)} options={{}} clock="paused" />)).toContain(
+  expect(renderToStaticMarkup(<Cluster data={viewFacts.cluster(world)} options={{}} clock="paused" />)).toContain(
     "map-failed",
   );
 });

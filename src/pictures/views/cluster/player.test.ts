@@ -1,4 +1,4 @@
-import { advance, boot, exec, inject, trafficOf, views, workers, type World } from "@workbook/engine";
+import { advance, boot, exec, inject, trafficOf, viewFacts, workers, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { clockOf, frozenPlayer, nextPlayer, type Player, podsAt, progressOf, stillPlayer } from "./player.ts";
 
@@ -17,10 +17,10 @@ const busy = advance(inject(web, { kind: "traffic", client: { ...client, ratePer
 
 /** Looks ten times a second, as the page does. */
 function play(from: World, changed: World, { looks = 20, pace = 1, showsControl = false } = {}): readonly Player[] {
-  let player = stillPlayer(views.cluster(from));
+  let player = stillPlayer(viewFacts.cluster(from));
   let world = changed;
   return Array.from({ length: looks }, (_, look) => {
-    const data = views.cluster((world = advance(world, { for: 100 * pace })));
+    const data = viewFacts.cluster((world = advance(world, { for: 100 * pace })));
     return (player = nextPlayer(player, data, { wall: 1000 + 100 * look, showsControl }));
   });
 }
@@ -63,7 +63,7 @@ test("a Pod appears only when the watch events have reached its controller, and 
 
 test("the requests of a flow are those that its client counted, and fail at the Pod whose node crashed", () => {
   const after = advance(inject(busy, { kind: "crash-host", host: "worker-2" }), { for: 2500 });
-  const { requests, workloads } = views.cluster(after);
+  const { requests, workloads } = viewFacts.cluster(after);
   const failed = requests.filter(({ outcome }) => outcome === "failed");
   expect(trafficOf(after, "users")).toMatchObject({ requests: requests.length, failed: failed.length });
   expect(new Set(failed.map((request) => request.ip))).toEqual(
@@ -95,8 +95,8 @@ test("a typed request goes from its Pod through the Service, or ends at a Servic
 });
 
 test("in a figure, each Pod is drawn as its snapshot has it", () => {
-  const data = views.cluster(run(web, "kubectl run new --image=nginx:1.27", 4000));
-  const player = nextPlayer(frozenPlayer(views.cluster(web)), data, { wall: 1000, showsControl: true });
+  const data = viewFacts.cluster(run(web, "kubectl run new --image=nginx:1.27", 4000));
+  const player = nextPlayer(frozenPlayer(viewFacts.cluster(web)), data, { wall: 1000, showsControl: true });
   expect(stagesOf([player], "new")).toEqual(["ready"]);
 });
 

@@ -1,4 +1,4 @@
-import { boot, exec, freeCluster, views, type World } from "@workbook/engine";
+import { boot, exec, freeCluster, viewFacts, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { stillPlayer } from "./player.ts";
 import { sceneOf } from "./scene.ts";
@@ -9,7 +9,7 @@ const shop = run(
   run(boot(freeCluster(), { seed: 1 }), "true"),
   "kubectl run web --image=nginx --env=API_URL=http://api/ --env=MODE=old --port=80 --expose; kubectl run api --image=nginx --port=80 --expose; kubectl create service clusterip old --tcp=80",
 );
-const sceneIn = (world: World) => sceneOf(stillPlayer(views.cluster(world)), 0);
+const sceneIn = (world: World) => sceneOf(stillPlayer(viewFacts.cluster(world)), 0);
 const arrowsIn = (world: World) =>
   sceneIn(world).arrows.map(({ from, to, isBroken }) =>
     `${from} ${isBroken ? "✕" : "→"} ${to}`.replaceAll("default/", ""),
@@ -62,6 +62,6 @@ test.each([
 });
 
 test("the shortest wording of a route is its name", () => {
-  const [route] = views.cluster(exec(shop, "kubectl create ingress menu --rule=/=web:80").world).routes ?? [];
+  const [route] = viewFacts.cluster(exec(shop, "kubectl create ingress menu --rule=/=web:80").world).routes ?? [];
   expect(routePart(route).names).toEqual(["Ingress menu", "menu"]);
 });

@@ -1,4 +1,4 @@
-import { advance, boot, exec, views, workers, type World } from "@workbook/engine";
+import { advance, boot, exec, viewFacts, workers, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { focusOn } from "./focus.ts";
 import { type HostMap, layOutHost } from "./map-layout.ts";
@@ -13,7 +13,7 @@ function after(world: World, ...lines: readonly string[]): World {
 
 /** The steps of the last exchange. Each must also have its place on the map, and on the path of its packet. */
 function follow(world: World, line: string): readonly PacketStep[] {
-  const given = views.network(after(world, line), world.simulation.trace?.line.id);
+  const given = viewFacts.network(after(world, line), world.simulation.trace?.line.id);
   const exchange = given.exchanges.at(-1);
   const view = withRoles(given, exchange);
   if (exchange === undefined) throw new Error(`${line} sent no packet`);
@@ -62,7 +62,7 @@ test("a connection to a Service is rewritten by a rule, and its reply by conntra
 const FETCH = "kubectl exec client -- wget -qO- http://web.default";
 
 function lookUp(world: World): readonly string[] {
-  const { exchanges } = views.network(after(world, FETCH), world.simulation.trace?.line.id);
+  const { exchanges } = viewFacts.network(after(world, FETCH), world.simulation.trace?.line.id);
   return exchanges.map((one) => `${titleOf(one)}: ${queryOf(one)?.result ?? "-"}`);
 }
 
@@ -180,12 +180,12 @@ function crossingsIn({ cards, edges }: HostMap): readonly string[] {
 }
 
 function mapOf(world: World): HostMap {
-  return layOutHost(focusOn(views.network(world), undefined, 3)[0]);
+  return layOutHost(focusOn(viewFacts.network(world), undefined, 3)[0]);
 }
 
 test("the path has only what the packet touches, with the Service's address before the DNAT and the missed Pod after a drop", () => {
   const pathOf = (world: World) => {
-    const view = views.network(
+    const view = viewFacts.network(
       after(world, "kubectl exec client -- wget -T 1 -qO- 10.96.0.50"),
       world.simulation.trace?.line.id,
     );
