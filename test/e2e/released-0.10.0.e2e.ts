@@ -26,7 +26,7 @@ for (const source of SOURCES)
     await expect(page.locator(".chapter-question input:checked")).toHaveCount(3);
 
     const level = await labAt(page, "termination/save-the-requests");
-    await expect(level.locator(".wb-text")).toHaveValue(/seconds: 4\n/);
+    await expect(level.locator(".wb-text")).toHaveValue(/seconds: 4$/m);
     await expectSolved(level);
     const cluster = await benchAt(page, CLUSTER);
     await type(cluster, "cat mine.txt | tr a-z A-Z");
@@ -35,7 +35,7 @@ for (const source of SOURCES)
 
 test("the links of 0.10.0 open their clusters", async ({ page }) => {
   const [level, lab, , chapter] = readReleased(`${STORED}/links.txt`).split("\n");
-  await expect((await benchAt(page, level)).locator(".wb-text")).toHaveValue(/seconds: 4\n/);
+  await expect((await benchAt(page, level)).locator(".wb-text")).toHaveValue(/seconds: 4$/m);
   for (const [link, command, output] of [
     [lab, "kubectl get pods", "GREETER"],
     [chapter, "cat mine.txt", "MY NOTES ON SERVICES"],

@@ -22,6 +22,11 @@ export function linkReplacements(
   return Object.fromEntries(RETIRED_IDS.map((id) => [id, linkTo(replacementOf(id) ?? "")]));
 }
 
+/** The anchor of each retired lab leads to "Earlier work". */
+export function forwardRetiredLabs(): Readonly<Record<string, string>> {
+  return Object.fromEntries(RETIRED_IDS.map((id) => [`#${anchorOf(id)}`, `/progress/#${anchorOf(id)}`]));
+}
+
 /** The title of the series' chapter, up to its colon. */
 export function nameOfSeries(series: string | undefined, pages: readonly Page[]): string | undefined {
   return pages.find(({ id }) => id === series)?.title.split(/[:\uff1a]/)[0];

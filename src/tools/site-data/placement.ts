@@ -1,7 +1,7 @@
 // Which page shows which lab and question. An id names the chapter in which it was first published, which need not be that page.
-import { type Item, type Lab, type Quiz, RETIRED_IDS } from "@workbook/labs";
+import type { Item, Lab, Quiz } from "@workbook/labs";
 import { parse } from "yaml";
-import { LAB_INDEX_PATH, PROGRESS_PATH } from "../../ui/contents/book.ts";
+import { LAB_INDEX_PATH } from "../../ui/contents/book.ts";
 import { anchorOf } from "../../runtime/protocol/card.ts";
 
 interface Text {
@@ -124,7 +124,6 @@ export function makeForwards(
   return Object.fromEntries([
     ...Object.entries(forwardHeadings(pages)),
     ...labs.map(({ id }) => [`#${anchorOf(id)}`, addressOfLab(pages, id)]),
-    ...RETIRED_IDS.map((id) => [`#${anchorOf(id)}`, `${PROGRESS_PATH}#${anchorOf(id)}`]),
     ...pages.flatMap((page) =>
       questionsIn(page, pages, quizzes).flatMap((question) => forwardQuestion(question, page.path, question.item.id)),
     ),

@@ -27,7 +27,7 @@ import { readManual } from "./manual.ts";
 import { forwardHeadings, listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
 import { linkSection } from "./lessons.ts";
-import { linkReplacements, linksOfLab, nameOfSeries } from "./lab-links.ts";
+import { forwardRetiredLabs, linkReplacements, linksOfLab, nameOfSeries } from "./lab-links.ts";
 import { makeQuestionIndex } from "./question-index.ts";
 import { makePlaygrounds } from "./playground-cards.ts";
 import { sourceDirOf } from "../site/site-languages.ts";
@@ -154,7 +154,10 @@ async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise
   const [editor, worker] = await Promise.all([editorBundle, bundleWorker(), home]);
   const pages = readPages(siteDir);
   const files = [
-    { name: "forwards.json", data: { ...makeForwards(pages, quizzes, labs), ...forwardHeadings(readManual(siteDir)) } },
+    {
+      name: "forwards.json",
+      data: { ...makeForwards(pages, quizzes, labs), ...forwardRetiredLabs(), ...forwardHeadings(readManual(siteDir)) },
+    },
     { name: "questions.json", data: { ...hashQuestions(), ...hashInterview(siteDir) } },
     { name: "home.json", data: resultOf({ kind: "home" }) },
   ];

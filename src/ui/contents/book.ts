@@ -55,7 +55,6 @@ export function chapterName({ order, title }: { readonly order?: number; readonl
 }
 
 export const LAB_INDEX_PATH = "/labs/";
-export const PROGRESS_PATH = "/progress/";
 
 export const DIFFICULTIES = ["easy", "medium", "hard"] as const;
 
