@@ -29,8 +29,8 @@ points-in-the-page:
 
     页面和命令遵循同一条规则：至少达成一个目标之后，遵守实验规则才能得分。预测题答对了照常得分，但它不算目标，实验[不答预测题也能完成](progress.md#points-and-your-best-work)。
 add-a-roster:
-  source: ufxxnv
-  linted: 2xuo8z
+  source: 6ktvb5
+  linted: 734kkr
   text: |-
     ## 添加学员名单
 
@@ -39,6 +39,8 @@ add-a-roster:
     [[1]]
 
     名单不区分大小写。对于批量下载的作业，`directory` 填文件名中的学员名字或 ID。导出的文件必须是英文版，它可以匹配批量下载的作业，或以学员 ID 或全名命名的目录。
+
+    请把名单保存为 UTF-8 或 UTF-16。对于 GBK 和 Windows-1252，评分器会推测编码并给出提示。它可能把土耳其语姓名或少量韩语姓名误判为这两种编码，因此其他编码请自行指定，例如 `--roster-encoding big5`。
 
     不在名单上的目录不参与评分，只在警告中列出。用 `--class` 代替名单时，每个目录都算一位学员。
 grade:

@@ -1,11 +1,10 @@
-import { isUtf8 } from "node:buffer";
 import { readFileSync, statSync } from "node:fs";
 import { CsvError, type Info, type Options, parse } from "csv-parse/sync";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { ROSTER_BYTES_MAX } from "../limits.ts";
 import { printable } from "../output/printable.ts";
 import { readOrThrow, tooLargeError } from "../submission/file-tree.ts";
-import { tryDecode, decodeByGuessing } from "../../runtime/own-files/legacy-encoding.ts";
+import { decodeText } from "../../runtime/own-files/decode.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 
@@ -86,18 +85,17 @@ export function rosterText(file: string, encodingOption: string | undefined, ter
   // The signatures of a zip file, which .xlsx, .ods and .numbers are, and of .xls.
   if (["504b0304", "d0cf11e0"].includes(bytes.toString("hex", 0, 4)))
     throw new InvalidInput(cliText.rosterSpreadsheet(), { file });
-  const encoding = encodingOption === undefined ? utf16Of(bytes) : knownEncoding(encodingOption);
-  const guess = encoding === undefined ? decodeByGuessing(bytes) : undefined;
-  const text = encoding === undefined ? guess?.text : tryDecode(bytes, encoding);
-  if (text === undefined) {
-    const lines = bytes.toString("latin1").split(/\r\n?|\n/);
-    const line = Math.max(1, lines.findIndex((content) => !isUtf8(Buffer.from(content, "latin1"))) + 1);
-    const message = encoding === undefined ? cliText.rosterAmbiguous() : cliText.rosterNotIn({ encoding });
+  const given = encodingOption === undefined ? undefined : knownEncoding(encodingOption);
+  const { text, encoding, quality } = decodeText(bytes, given);
+  if (quality === "damaged") {
+    const line = text.split(/\r\n?|\n/).findIndex((content) => content.includes("\ufffd")) + 1;
+    const isUnknown = given === undefined && encoding === "utf-8";
+    const message = isUnknown ? cliText.rosterAmbiguous() : cliText.rosterNotIn({ encoding });
     throw new InvalidInput(message, { file, line });
   }
-  if (guess !== undefined && guess.encoding !== "utf-8") {
+  if (quality === "guessed") {
     const shown = printable(shownPath(file, terminal.workingDirectory));
-    terminal.error(`${cliText.rosterEncoding({ file: shown, encoding: guess.encoding })}\n`);
+    terminal.error(`${cliText.rosterEncoding({ file: shown, encoding })}\n`);
   }
   return text.replaceAll(/\r+\n|\r/g, "\n");
 }
@@ -108,15 +106,4 @@ function knownEncoding(label: string): string {
   } catch {
     throw new InvalidInput(cliText.unknownEncoding({ label }));
   }
-}
-
-/** Without a byte-order mark, the zero bytes of ASCII characters give the order away. */
-function utf16Of(bytes: Buffer): string | undefined {
-  const mark = bytes.toString("hex", 0, 2);
-  const head = bytes.subarray(0, 64);
-  const zero = head.filter((byte) => byte === 0).length > head.length / 4 ? head.indexOf(0) : -1;
-  if (mark === "fffe") return "utf-16le";
-  if (mark === "feff") return "utf-16be";
-  if (zero < 0) return undefined;
-  return zero % 2 === 0 ? "utf-16be" : "utf-16le";
 }

@@ -54,6 +54,7 @@ test.each([
 test.each([
   ["\xc8\xe2\xe0\xed", "windows-1251", "Иван"],
   ["\x8eR\x93c", "shift_jis", "山田"],
+  ["\xb3\x5c\xa7\xd3\xa9\xfa", "big5", "許志明"],
   ["Ren\x8ee", "macintosh", "Renée"],
 ])("the name %j needs --roster-encoding %s", async (name, encoding, expected) => {
   const roster = bytes(`directory,name\na,${name}\n`);
@@ -67,6 +68,7 @@ test.each<[string | Buffer, RegExp]>([
   ["directory,name\nada,Lovelace, Ada\n", /r\.csv:2: expected 2 columns, found 3/],
   ['directory,name\nada,"two\nlines"\n,Ben\n', /r\.csv:4: expected the name of a directory/],
   ["directory,name\nada,A\0\n", /r\.csv:2: contains a zero byte/],
+  [Buffer.from("\ufeffdirectory\nada\nb\ud800\n", "utf16le"), /r\.csv:3: is not utf-16le text/],
   [bytes("PK\x03\x04\x14\0"), /r\.csv: .*save it as CSV/],
 ])("%j is refused", async (roster, message) => {
   expect(await read(roster)).toMatch(message);

@@ -7,7 +7,8 @@ import { type FileTexts, filesBelow, type Lab } from "@workbook/labs";
 import { homeFilesOf } from "../../runtime/console/files.ts";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { type Changes, replaceFilesIn } from "../play/hidden-directory.ts";
-import { encodingOf, readText } from "../submission/submission-directory.ts";
+import { markedEncoding } from "../../runtime/own-files/decode.ts";
+import { readText } from "../submission/submission-directory.ts";
 
 export interface Draft {
   /** The directory of the answer. */
@@ -53,7 +54,7 @@ export class ScriptDraft implements Draft {
 
 /** The first line break ends a last line that was written by hand without one. */
 export function appendLines(file: string, lines: readonly string[]): void {
-  const encoding = withWriteError(file, () => (existsSync(file) ? encodingOf(readFileSync(file)) : "utf-8"));
+  const encoding = withWriteError(file, () => (existsSync(file) ? markedEncoding(readFileSync(file)) : "utf-8"));
   const bytes = Buffer.from(`\n${lines.join("\n")}\n`, encoding === "utf-8" ? "utf8" : "utf16le");
   writeWhole(file, encoding === "utf-16be" ? bytes.swap16() : bytes, { append: true });
 }

@@ -1,6 +1,7 @@
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { textOfBytes } from "@workbook/engine";
 import { FILE_BYTES_MAX } from "@workbook/labs";
+import { decodeText, markedEncoding } from "../../runtime/own-files/decode.ts";
 import { SCRIPT_BYTES_MAX } from "../../runtime/protocol/submission-limits.ts";
 import { InvalidInput } from "../invalid.ts";
 import { FILES_MAX, DIRECTORIES_MAX } from "../limits.ts";
@@ -88,7 +89,7 @@ function downloadedText(file: TreeFile): string | InvalidInput {
   if (bytes instanceof InvalidInput) return bytes;
   const hasOtherEnd = file.name === COMMANDS && !/(?<!\r)\n$/.test(bytes.subarray(-2).toString());
   // The page writes answers as JSON, which decoding leaves as it is.
-  const isDecoded = hasOtherEnd || isVariantOf(file.name, ANSWERS) || encodingOf(bytes) !== "utf-8";
+  const isDecoded = hasOtherEnd || isVariantOf(file.name, ANSWERS) || markedEncoding(bytes) !== "utf-8";
   return isDecoded ? decode(file.path, bytes) : textOfBytes(bytes);
 }
 
@@ -117,15 +118,12 @@ export function textOrProblem(file: TreeFile, bytesMax: number = FILE_BYTES_MAX)
 
 /** Text as editors save it: with or without a byte-order mark, in UTF-16 where the mark says so, with any line ends. */
 function decode(path: string, stored: Buffer): string | InvalidInput {
-  const encoding = encodingOf(stored);
+  const encoding = markedEncoding(stored);
   const bytes = encoding === "utf-8" ? withoutUtf16Lines(stored) : stored;
   if (bytes === undefined) return new InvalidInput(cliText.binary({ number: stored.indexOf(0) + 1 }), { file: path });
-  try {
-    const text = new TextDecoder(encoding, { fatal: true, ignoreBOM: false }).decode(bytes);
-    return text.replaceAll(/\r\n?/g, "\n");
-  } catch {
-    return withoutLegacyComments(path, new TextDecoder(encoding).decode(bytes));
-  }
+  // The encoding is given, because a grade must not depend on a guess.
+  const { text, quality } = decodeText(bytes, encoding);
+  return quality === "damaged" ? withoutLegacyComments(path, text) : text.replaceAll(/\r\n?/g, "\n");
 }
 
 /** The code before a comment. A `#` inside quotes or inside a word starts none. */
@@ -144,12 +142,6 @@ function withoutLegacyComments(path: string, text: string): string | InvalidInpu
 }
 
 const COMMENT_COLUMN_MAX = 1000;
-
-/** Source: Unicode Standard, 3.10: the first two bytes of UTF-16 with a mark. */
-export function encodingOf([first, second]: Buffer): "utf-16le" | "utf-16be" | "utf-8" {
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
-}
 
 export interface SubmittedFile {
   /** The path, for error messages. */

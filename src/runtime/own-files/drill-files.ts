@@ -2,6 +2,7 @@
 import { helmIgnoreRules, isIgnoredByHelm } from "@workbook/engine";
 import type { OwnFilesText } from "../../text/own-files.ts";
 import { contentOf } from "./content.ts";
+import { decodeText } from "./decode.ts";
 import { ENTRIES_MAX, FILE_MIB_MAX, MIB, TOTAL_MIB_MAX } from "./limits.ts";
 import { type Listed, startIntake } from "./own-files.ts";
 
@@ -63,6 +64,6 @@ function isInChart(path: string, rules: readonly string[]): boolean {
 function* isManifest<File extends Listed>(file: File): Generator<File, boolean, Uint8Array | undefined> {
   if (/(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$|-v?\d+\.\d+\.\d+[^/]*\.tgz$/.test(file.path)) return true;
   if (!YAML_OR_JSON.test(file.path)) return false;
-  const head = new TextDecoder().decode((yield file) ?? new Uint8Array()).replaceAll("\0", "");
+  const head = decodeText((yield file) ?? new Uint8Array()).text.replaceAll("\0", "");
   return /\bapiVersion\b/.test(head) || head.replaceAll(/^(?:---|[ \t]*#.*)/gm, "").trim() === "";
 }

@@ -2,7 +2,7 @@
 // Source: PKWARE's APPNOTE.TXT, sections 4.3 to 4.6. fflate's reader needs the whole file in memory, and does not report encryption, links or a
 // wrong checksum.
 import type { OwnFilesText } from "../../text/own-files.ts";
-import { decodeByGuessing, latin1 } from "./legacy-encoding.ts";
+import { decodeText, latin1 } from "./decode.ts";
 import { ZIP_ENTRIES_MAX } from "./limits.ts";
 
 /** Random access to the bytes of a zip file. */
@@ -106,8 +106,10 @@ function parseEntry(header: Uint8Array): ZipEntry {
   });
   // The flag for UTF-8 is not reliable: macOS leaves it out. Windows writes names in the code page of its language.
   const name = findExtraField(extras, EXTRA.unicodeName)?.subarray(5) ?? header.subarray(46, nameEnd);
+  const { text, quality } = decodeText(name);
   return {
-    name: (decodeByGuessing(name)?.text ?? latin1(name)).replaceAll("\\", "/"),
+    // Latin-1 keeps different names apart, which U+FFFD would not.
+    name: (quality === "damaged" ? latin1(name) : text).replaceAll("\\", "/"),
     isLink: (readUint16(header, 40) & 0o170_000) === 0o120_000,
     isEncrypted: (readUint16(header, 8) & 1) === 1,
     method: readUint16(header, 10),

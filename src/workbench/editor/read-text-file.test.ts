@@ -11,3 +11,9 @@ test("only text up to 1 MiB is accepted", async () => {
     { kind: "unreadable" },
   ]);
 });
+
+test("UTF-16 with a mark is read, and a code page is not guessed", async () => {
+  const contents = [Buffer.from("\ufeffname: 茶", "utf16le"), Buffer.from("name: M\xfcller", "latin1")];
+  const read = await Promise.all(contents.map((content) => readTextFile(new Blob([content]))));
+  expect(read).toEqual([{ kind: "text", text: "name: 茶" }, { kind: "unreadable" }]);
+});

@@ -1,3 +1,5 @@
+import { decodeText } from "../../runtime/own-files/decode.ts";
+
 /** The same limit as in the editor. */
 const BYTES_MAX = 1024 * 1024;
 
@@ -7,9 +9,9 @@ export type TextFile = { readonly kind: "text"; readonly text: string } | { read
 export async function readTextFile(file: Blob): Promise<TextFile> {
   if (file.size > BYTES_MAX) return { kind: "large" };
   try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer());
-    return text.includes("\0") ? { kind: "unreadable" } : { kind: "text", text };
+    const { text, quality } = decodeText(new Uint8Array(await file.arrayBuffer()));
+    return quality !== "exact" || text.includes("\0") ? { kind: "unreadable" } : { kind: "text", text };
   } catch {
-    return { kind: "unreadable" }; // A directory, or not UTF-8.
+    return { kind: "unreadable" }; // A directory.
   }
 }
