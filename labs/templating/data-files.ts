@@ -2,7 +2,7 @@
 import type { Schema } from "../format/schema/json-schema.ts";
 import type { LabProblem } from "../format/source.ts";
 import { parseFile } from "../format/yaml-file.ts";
-import { entryAt, type Translation } from "../text/translation.ts";
+import type { Translation } from "../text/translation.ts";
 import { templatingText } from "./text/catalog.ts";
 
 export type DataDirectory = "incidents" | "exams";
@@ -35,7 +35,7 @@ export function translatedSource(source: DataSource, translation: Translation | 
 
 function translatedFiles({ directory, texts }: DataFiles, translation: Translation): DataFiles {
   const entries = Object.entries(texts).map(
-    ([file, text]) => [file, entryAt(translation.files, `labs/kinds/${directory}/${file}`) ?? text] as const,
+    ([file, text]) => [file, translation.files?.[`labs/kinds/${directory}/${file}`] ?? text] as const,
   );
   return { directory, texts: Object.fromEntries(entries), translation };
 }

@@ -34,10 +34,5 @@ export function catalogIn<Catalog>(
   path: string,
   english: Catalog,
 ): Catalog {
-  return (entryAt(translation?.catalogs, path) ?? english) as Catalog;
-}
-
-/** A translation for release 0.6.0 or earlier has the same paths without `kinds`. */
-export function entryAt<Entry>(entries: ByName<Entry> | undefined, path: string): Entry | undefined {
-  return entries?.[path] ?? entries?.[path.replace("labs/kinds/", "labs/")];
+  return (translation?.catalogs?.[path] ?? english) as Catalog;
 }

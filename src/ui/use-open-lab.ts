@@ -5,7 +5,7 @@ import { useIsHydrated } from "./loading/use-is-hydrated.ts";
 
 /**
  * Whether a lab fills the window. The URL holds this state, so that Back, reload and links work: `?lab=ID` opens the
- * lab, and so does `?dock=ID`, which links from earlier releases have.
+ * lab, and so does `?dock=ID`, which shared links may have.
  */
 export interface OpenLab {
   readonly isShown: boolean;

@@ -1,7 +1,7 @@
 /**
  * `npm run bench:levels [-- BASELINE]`: plays the levels before each finale in Chromium, in build/ and in the baseline,
  * series by series. BASELINE is a commit, which is built once in .cache, or the directory of a built site. By default
- * it is 0.9.0. `ONLY=TEXT` selects the series whose names contain TEXT.
+ * it is the commit 5e3fee92. `ONLY=TEXT` selects the series whose names contain TEXT.
  *
  * A move is an arrow key on a grip, an edit or a command. Each gives an answer that was not tried before, and takes until
  * its result is drawn, including the command's own time. Only a move that both sites have is compared, because commands

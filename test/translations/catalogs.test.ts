@@ -3,9 +3,6 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
 import { expect, test } from "vitest";
 import { findFiles } from "../../src/tools/testing/repository.ts";
-import { templatingTextIn } from "../../labs/templating/text/catalog.ts";
-import { translatedSource } from "../../labs/templating/data-files.ts";
-import { catalogIn } from "../../labs/text/translation.ts";
 import { isCode, isTest, readTree, top } from "../structure/tree.ts";
 
 const sources = ["engine/cluster", "labs", "src"].flatMap(readTree).filter((file) => isCode(file) && !isTest(file));
@@ -123,19 +120,6 @@ test.each(findFiles(CATALOGS))("each entry of %s is used, with the facts that it
     .filter((file) => IDS_IN_DATA[path]?.test(file.path))
     .flatMap(({ text }) => [...text.matchAll(/"([\w-]+)"/g)].map(([, id]) => ({ text: `${name}.${id}` })));
   expect(problemsOf(read(path), name, [...users, ...strings])).toEqual([]);
-});
-
-test("a translation with the released path of the templating catalog still applies", () => {
-  const catalogs = { "labs/generated/text/en.json": { damagedCode: "{id} 已损坏" } };
-  expect(templatingTextIn({ language: "zh-Hans", catalogs }).damagedCode({ id: "a" })).toBe("a 已损坏");
-});
-
-test("a translation with the released paths of the exams' texts still applies", () => {
-  const catalogs = { "labs/exams/text/en.json": { a: "甲" } };
-  const translation = { language: "zh-Hans", catalogs, files: { "labs/exams/a.yaml": "甲" } };
-  expect(catalogIn(translation, "labs/kinds/exams/text/en.json", {})).toEqual({ a: "甲" });
-  const source = translatedSource((directory) => ({ directory, texts: { "a.yaml": "A" } }), translation);
-  expect(source("exams").texts).toEqual({ "a.yaml": "甲" });
 });
 
 test("the code that builds a chapter, which loads with the first lab, imports no catalog for lab authors", () => {

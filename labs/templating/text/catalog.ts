@@ -5,7 +5,5 @@ import english from "./en.json" with { type: "json" };
 export const templatingText: TextCatalog<typeof english> = /* @__PURE__ */ textCatalog(english);
 
 export function templatingTextIn(translation: Translation | undefined): TextCatalog<typeof english> {
-  // A translation that was built for an earlier release has this catalog under its former path.
-  const fallback = catalogIn(translation, "labs/generated/text/en.json", english);
-  return textCatalog(catalogIn(translation, "labs/templating/text/en.json", fallback));
+  return textCatalog(catalogIn(translation, "labs/templating/text/en.json", english));
 }

@@ -2,7 +2,7 @@ import { sumOfPoints } from "../assignment/weights.ts";
 
 /** One learner's totals over all the labs of the class. */
 export interface GradedLearner {
-  /** Absent from reports of release 0.1.0. */
+  /** A stored report may lack it. */
   readonly name?: string;
   /** The learner's directory. */
   readonly path: string;

@@ -33,7 +33,7 @@ function teachersPartOf([, startTag, body = "", checksum, endTag]: RegExpExecArr
 const TOTAL = /^(?: {2}|✗ .*(?:: |：))?[\d.?]+(?: of |\/)[\d.]+ (?:points|分)(?: · .* · \d+ (?:ms|毫秒))?/;
 const REPORT_LINE = /^(?: {2}|[✓✗?] |.*_assignsubmission_)/;
 
-/** Release 0.5.0 wrote no closing mark, so its lines are known only by their form. */
+/** In a stored comment without a closing mark, our lines are known only by their form. */
 function addedLinesIn(body: string): string {
   const added = body
     .split(/<br\s*\/?>|\n/)

@@ -16,11 +16,11 @@ export interface Moment extends Pick<Recording, "inputs" | "steps" | "now"> {
   readonly schema: typeof MOMENT_SCHEMA;
   readonly lab: string;
   readonly version: number;
-  /** Absent in moments that engine 0.1.0 wrote. */
+  /** A stored moment without it is from the first engine. */
   readonly engineVersion?: string;
   /** For a chapter's cluster that has been saved again since the chapter changed: the engine version that started it. */
   readonly startedIn?: string | undefined;
-  /** For a stage: the project that has its files. Absent if version 0.5.0 wrote it, whose clusters alone had the learner's notes. */
+  /** For a stage: the project that has its files. If a stored moment lacks it, only its cluster has the learner's notes. */
   readonly project?: string;
   readonly typed: CommandLog;
   /** The lab's faults, while they are happening. */

@@ -50,7 +50,7 @@ export function deleteTransaction(prefix: string, name: string, old: KubernetesO
 }
 
 /**
- * Objects that add-ons have installed since 0.2.0. Stored clusters are replayed from boot, so these must not advance the random stream:
+ * Objects of add-ons that some stored clusters began without. Those are replayed from boot, so these must not advance the random stream:
  * that would change the generated names that stored commands use.
  */
 const ADDED_AT_BOOT: ReadonlySet<string> = new Set(

@@ -99,7 +99,7 @@ function withSolved(card: StageBench, project: Project, files: FileTexts): Proje
   return withKept({ ...project, current }, [{ ...editOf(card, current, files), reason: "solved" }]);
 }
 
-/** Version 0.5.0 kept the files outside a stage's directories only in its cluster. Those whose name is free join the project. */
+/** A moment without a project has the files outside a stage's directories only in its cluster. Those whose name is free join the project. */
 function withNotesOf(card: StageBench, project: Project, cluster: FileSet): Project {
   const { current } = project;
   const notes = filesWhere(cluster.files, (path) => !isBelow(card.stage.directories, path));
