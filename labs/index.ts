@@ -202,7 +202,8 @@ export {
 export { customTrialsOf, problemInSetUp } from "./verify/verify-custom-lab.ts";
 
 // Quizzes.
-export { beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from "./model/item.ts";
+export { hashText } from "./model/fingerprint.ts";
+export { answerFormOf, beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from "./model/item.ts";
 export { judgeItem } from "./model/judge-item.ts";
 export type { JudgedRun } from "./kinds/quiz/judge-answer.ts";
 export { excuseCommand } from "./kinds/quiz/excuse-command.ts";
@@ -223,7 +224,15 @@ export type { TestDay } from "./model/test-days.ts";
 export { isStage, linkStages } from "./format/stages/link-stages.ts";
 export { turnsOf } from "./grading/bad-days.ts";
 export { ANSWER_FILES_MAX, isToolFile } from "./model/project.ts";
-export { carriedInto, DAY, filesBelow, type FileTexts, handInFor, isBelow } from "./model/project.ts";
+export {
+  carriedInto,
+  DAY,
+  directoryAppliedBy,
+  filesBelow,
+  type FileTexts,
+  handInFor,
+  isBelow,
+} from "./model/project.ts";
 export { BOOK_PROJECT, SAVED, type Stage, stagesIn } from "./model/project.ts";
 export {
   NODE_STATES,

@@ -29,7 +29,7 @@ const TEXTS_SCHEMA = mapping("The texts of a quiz.", ["title", "quiz"], {
 });
 
 /** These need the book's code, its misconceptions or its pages. */
-const BOOK_FIELDS = ["experiment", "misconception", "misconceptions", "claims", "section", "asksConfidence"];
+const BOOK_FIELDS = ["experiment", "misconception", "misconceptions", "claims", "section"];
 const BOOK_RUN_FIELDS = ["commands", "picture", "givenPicture"];
 
 const KEY = text("A right answer.");

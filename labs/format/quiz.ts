@@ -6,19 +6,7 @@ import type { QuestionRun, Task } from "../model/question-run.ts";
 import { substitute } from "../scenario/placeholders.ts";
 import { type Schema, validateSchema } from "./schema/json-schema.ts";
 import { patternProblem } from "./pattern.ts";
-import {
-  ANY,
-  byName,
-  choice,
-  either,
-  flag,
-  labels,
-  list,
-  mapping,
-  number,
-  text,
-  texts,
-} from "./schema/schema-parts.ts";
+import { ANY, byName, choice, either, labels, list, mapping, number, text, texts } from "./schema/schema-parts.ts";
 import { CLUSTER } from "./schema/schema.ts";
 import { RUN_SCHEMA, SAMPLES, TASK_FIELDS } from "./schema/schema-quiz-run.ts";
 import { validateQuestionRun } from "./validation/validate-quiz-run.ts";
@@ -50,7 +38,6 @@ export interface ItemSpec extends QuestionSpec {
   readonly kind?: Question["kind"];
   readonly claims?: Names;
   readonly asks?: Item["asks"];
-  readonly asksConfidence?: boolean;
   readonly source?: string;
   readonly experiment?: string;
   readonly section?: string;
@@ -97,7 +84,6 @@ const item = mapping("A question.", [], {
   kind: choice("Defaults to single.", Object.keys(REQUIRED_FIELDS)),
   claims: texts("The claims of the source notes that it asks about."),
   asks: choice("What it takes to answer. Defaults to reason with a source, else to run.", ["recall", "reason", "run"]),
-  asksConfidence: flag("Whether the learner also says how sure they are."),
   source: text("The address of the page that gives the key."),
   experiment: text("The name of the run, or else of the function in experiments.ts that gives the key."),
   section: text("The id of the heading under which the book explains it."),
@@ -211,9 +197,6 @@ function validateRun(spec: ItemSpec): readonly LabFieldError[] {
   );
 }
 
-/** Stored answers and lock files have the hash of an item, which depends on the order of its fields. These chapters were released with another order. */
-const LEGACY_ORDER_CHAPTERS = ["first-steps", "deployments", "services", "configuration", "access"];
-
 export function quizOf(chapter: string, specs: ByName<ItemSpec>): Quiz {
   const entries = Object.entries(specs);
   const byId = <Value>(read: (spec: ItemSpec) => Value | undefined): ByName<Value> =>
@@ -246,17 +229,14 @@ function withVariants(spec: ItemSpec): ItemSpec {
 }
 
 function itemOf(chapter: string, id: string, spec: ItemSpec): Item {
-  const { kind = "single", claims = [], asksConfidence = false, source, facts } = spec;
+  const { kind = "single", claims = [], source, facts } = spec;
   const { asks = source === undefined ? "run" : "reason", experiment = `${chapter}-${id}` } = spec;
   const key: Item["key"] = source === undefined ? { from: "engine", experiment } : { from: "source", url: source };
   const variants = spec.variants?.map((variant) => ({
     facts: variant.facts ?? {},
     question: questionOf(chapter, kind, variant),
   }));
-  const question = questionOf(chapter, kind, spec);
-  const quizItem = { id, claims, asks, asksConfidence, key, ...omitUndefined({ facts, variants }), ...question };
-  if (!LEGACY_ORDER_CHAPTERS.includes(chapter) || !("options" in question)) return quizItem;
-  return Object.assign({ id, claims, options: question.options, asksConfidence, kind, asks, key }, quizItem);
+  return { id, claims, asks, key, ...omitUndefined({ facts, variants }), ...questionOf(chapter, kind, spec) };
 }
 
 /** Prefixes the name of a misconception with the chapter, unless it already has one. */

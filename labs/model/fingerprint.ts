@@ -22,6 +22,11 @@ export function hexOf(fingerprint: Fingerprint): string {
   return hexWord(mix(fingerprint.high, fingerprint.low)) + hexWord(mix(fingerprint.low, fingerprint.high));
 }
 
+/** Hashes a text to 16 hexadecimal digits. */
+export function hashText(text: string): string {
+  return hexOf(absorb(EMPTY, text));
+}
+
 /** Hashes a name to a number in [0, 2^32), which callers use as a reproducible random draw. */
 export function seededRandom(name: string): number {
   const { high, low } = absorb(EMPTY, name);

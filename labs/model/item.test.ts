@@ -8,7 +8,6 @@ const item: Item = {
   id: "detect",
   claims: [],
   asks: "run",
-  asksConfidence: false,
   key: { from: "engine", experiment: "detect" },
   kind: "number",
   unit: "s",
@@ -52,8 +51,33 @@ describe("the forms of an item", () => {
   });
 });
 
-test("a hash is of the question: another key is another item", () => {
-  expect(hashOf(item)).toMatch(/^[0-9a-f]{16}$/);
-  expect(hashOf({ ...item })).toBe(hashOf(item));
-  expect(hashOf({ ...item, asksConfidence: true })).not.toBe(hashOf(item));
+describe("the hash of a question", () => {
+  const option = (id: string, isRight = false) => ({ id, isRight });
+  const hashWith = (fields: object): string => hashOf({ ...item, ...fields });
+
+  test("leaves out its sources, its misconceptions and the order of fields and options", () => {
+    const beliefs = [{ value: 10, misconception: "a/b" }];
+    const sources = { claims: ["1.1"], asks: "recall", key: { from: "source", url: "https://kubernetes.io" } };
+    expect(hashWith({ ...sources, beliefs })).toBe(hashOf(item));
+    expect(hashOf(Object.fromEntries(Object.entries(item).toReversed()) as Item)).toBe(hashOf(item));
+    expect(hashWith({ facts: { a: 1, b: 2 } })).toBe(hashWith({ facts: { b: 2, a: 1 } }));
+    const options = [option("a", true), option("b")];
+    expect(hashWith({ kind: "single", options })).toBe(hashWith({ kind: "single", options: options.toReversed() }));
+  });
+
+  test.each([
+    [{}, { right: 31 }],
+    [{}, { tolerance: 1 }],
+    [{}, { unit: "ms" }],
+    [{}, { facts: { period: 11 } }],
+    [{}, { variants: item.variants?.slice(1) }],
+    [{ kind: "text", accepted: ["a"] }, { accepted: ["a", "b"] }],
+    [{ kind: "single", options: [option("a", true), option("b")] }, { options: [option("a"), option("b", true)] }],
+    [{ kind: "single", options: [option("a", true), option("b")] }, { options: [option("a", true), option("c")] }],
+    [{ kind: "single", options: [option("a", true), option("b")] }, { kind: "multiple" }],
+    [{ kind: "order", steps: ["a", "b"], before: [["a", "b"]] }, { before: [["b", "a"]] }],
+    [{ kind: "match", left: ["a"], right: ["x", "y"], pairs: { a: "x" } }, { pairs: { a: "y" } }],
+  ])("with %j changes with %j", (question, change) => {
+    expect(hashWith({ ...question, ...change })).not.toBe(hashWith(question));
+  });
 });

@@ -1,18 +1,40 @@
-import { absorb, seededRandom, EMPTY, hexOf } from "./fingerprint.ts";
+import { hashText, seededRandom } from "./fingerprint.ts";
 import type { Item } from "./quiz.ts";
 
-/** Hashes a question and its key. Progress is stored by this hash, so only an item that has changed is asked again. */
+/**
+ * Hashes what a question asks and which answers are right, in all of its variants. Progress and lock files have this hash,
+ * so only a question that has changed in those counts as another one.
+ */
 export function hashOf(item: Item): string {
-  return hexOf(absorb(EMPTY, JSON.stringify(item)));
+  const forms = variantsOf(item).map((form) => [sortedEntries(form.facts ?? {}), answerFormOf(form), keyOf(form)]);
+  return hashText(JSON.stringify([item.id, forms]));
+}
+
+/** What gives a written answer its meaning. The letters in `answers.yaml` depend on the set of options. */
+export function answerFormOf(item: Item): readonly unknown[] {
+  if ("options" in item) return [item.kind === "multiple", item.options.map(({ id }) => id).toSorted()];
+  if (item.kind === "order") return [item.kind, item.steps.toSorted()];
+  if (item.kind === "match") return [item.kind, item.left, item.right.toSorted()];
+  return item.kind === "number" ? [item.kind, item.unit] : [item.kind];
+}
+
+/** Empty for a question that its run judges. */
+function keyOf(item: Item): readonly unknown[] {
+  if ("options" in item) return item.options.flatMap(({ id, isRight }) => (isRight ? [id] : [])).toSorted();
+  if (item.kind === "order") return item.before.map((pair) => JSON.stringify(pair)).toSorted();
+  if (item.kind === "match") return sortedEntries(item.pairs);
+  if (item.kind === "number") return [item.right, item.tolerance];
+  return item.kind === "text" ? item.accepted.toSorted() : [];
+}
+
+function sortedEntries(record: object): readonly unknown[] {
+  return Object.entries(record).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /** Returns the item followed by its variants. All have the same id. */
 export function variantsOf(item: Item): readonly Item[] {
-  const { id, claims, asks, asksConfidence, key, variants = [] } = item;
-  return [
-    item,
-    ...variants.map(({ facts, question }): Item => ({ id, claims, asks, asksConfidence, key, facts, ...question })),
-  ];
+  const { id, claims, asks, key, variants = [] } = item;
+  return [item, ...variants.map(({ facts, question }): Item => ({ id, claims, asks, key, facts, ...question }))];
 }
 
 /** The seed chooses a learner's first variant, and further attempts cycle through the others. */

@@ -122,10 +122,15 @@ interface AppliedLab {
   readonly stage?: Pick<Stage, "directories">;
 }
 
+/** The directory of which this is the `applyLineOf`, if any. */
+export function directoryAppliedBy({ stage }: AppliedLab, line: string): string | undefined {
+  return stage?.directories.find((directory) => applyLineOf(directory) === line);
+}
+
 /** The commands that apply these files. A learner sees them, so a line of `applyLineOf` is reduced to the branch that runs. */
-export function handInFor({ handIn, stage }: AppliedLab, files: FileTexts): readonly string[] {
-  return handIn.map((line) => {
-    const directory = stage?.directories.find((one) => applyLineOf(one) === line);
+export function handInFor(lab: AppliedLab, files: FileTexts): readonly string[] {
+  return lab.handIn.map((line) => {
+    const directory = directoryAppliedBy(lab, line);
     if (directory === undefined) return line;
     const way = waysToApply(directory).find(([markers]) => markers.some((marker) => Object.hasOwn(files, marker)));
     return way?.[1] ?? plainApplyOf(directory);

@@ -9,7 +9,7 @@ import type { Unit } from "./prediction.ts";
 export interface Quiz {
   readonly chapter: string;
   readonly items: readonly Item[];
-  /** By question. They are not part of an item, so that a released one keeps its hash when it gains a run. */
+  /** By question. */
   readonly runs?: Readonly<Record<string, QuestionRun>>;
   /** By question, the id of the heading under which the book explains it. */
   readonly sections?: Readonly<Record<string, string>>;
@@ -24,8 +24,6 @@ interface ItemFrame {
   readonly claims: readonly string[];
   /** The skill that the item tests. Recall is the least demanding. */
   readonly asks: "recall" | "reason" | "run";
-  /** Whether the learner also says how sure they are. */
-  readonly asksConfidence: boolean;
   /** Where the key comes from: the engine, which runs the experiments of its chapter, or a pinned source. */
   readonly key:
     | { readonly from: "engine"; readonly experiment: string }

@@ -15,7 +15,6 @@ const EXPLANATION_WORDS_MIN = 12;
 const COMPLAINTS_MAX = 3;
 const ENGINE_SHARE_MIN = 0.4;
 const RECALL_SHARE_MAX = 0.2;
-const CONFIDENCE_SHARE_MIN = 1 / 3;
 /** Wording that refers to an option's position, which shuffling would make wrong. */
 const POSITION =
   /\b(?:of the above|(?:first|second|third|last|previous|next) (?:option|choice)|(?:option|answer)s? (?:above|below|[a-d]\)))/i;
@@ -41,13 +40,6 @@ export function quizTrialsOf(quiz: Quiz, depth: Depth = "quick"): readonly (() =
         trialText.pureRecall(),
         shareOfItems(quiz, (item) => item.asks === "recall"),
         (fraction) => fraction <= RECALL_SHARE_MAX,
-      ),
-    () =>
-      verifyShare(
-        quizId,
-        trialText.confidenceItems(),
-        shareOfItems({ ...quiz, items: quiz.items.filter((item) => !isProduced(item)) }, (item) => item.asksConfidence),
-        (fraction) => fraction >= CONFIDENCE_SHARE_MIN,
       ),
     ...cueBots.map((bot) => () => verifyNoCue(quizId, bot, quiz, words)),
   ];

@@ -7,6 +7,7 @@ import { minutesForLab } from "./estimates.ts";
 import { listDemonstrations } from "./demonstration-cards.ts";
 import { definitionsIn, type GlossaryFile } from "./glossary.ts";
 import { levelCardOf, sectionOf } from "./level-cards.ts";
+import { storedHashesOf } from "./stored-hashes.ts";
 
 /** A file of data that pages fetch, or import from `@generated/workbook/default/<name>`. */
 export interface DataFile {
@@ -50,7 +51,7 @@ export async function makeCards(
       const beliefs = new Set(quiz.items.flatMap(variantsOf).flatMap(beliefsOf));
       return {
         name: `quiz-${quiz.chapter}.json`,
-        data: { ...quizCard(quiz, words, beliefs), apart: apartIn(quiz.chapter) },
+        data: { ...quizCard(quiz, words, beliefs), hashes: storedHashesOf(quiz), apart: apartIn(quiz.chapter) },
       };
     }),
     { name: "misconceptions.json", data: words.misconceptions },
@@ -198,7 +199,7 @@ function pictureKindOf({ picture }: Lab): BenchCard["picture"] {
   return picture.checksOnly === true ? "checks" : "drawn";
 }
 
-function quizCard(quiz: Quiz, words: Words, beliefs: ReadonlySet<string>): Omit<QuizCard, "apart"> {
+function quizCard(quiz: Quiz, words: Words, beliefs: ReadonlySet<string>): Omit<QuizCard, "hashes" | "apart"> {
   const { chapter, items, sections = {} } = quiz;
   const runs = Object.fromEntries(
     Object.entries(quiz.runs ?? {}).map(([id, run]) => [id, { hasSituation: hasSituation(run) }]),

@@ -1,6 +1,7 @@
 // A second action loses nothing of the first: a link after one's own work, an import after a quiz, a reload after a tick.
 import type { Locator, Page } from "@playwright/test";
-import { hashOf, labOf as findLab } from "@workbook/labs";
+import { labOf as findLab, quizzes } from "@workbook/labs";
+import { storedHashesById } from "../../src/cards/stored-hashes.ts";
 import { expect, expectSolved, test, waitForGrade, waitForLab } from "./support/page.ts";
 import { answer, openQuestion, pages, questionsOn } from "./support/quiz.ts";
 import { solveLab } from "./support/solve-lab.ts";
@@ -70,9 +71,11 @@ const continueLink = (page: Page) => page.locator(".standing .button-main");
 
 /** An export in which the whole quiz was answered once, with this many mistakes. */
 function exportOfQuiz(mistakes: number): string {
+  const hashes = storedHashesById(quizzes);
   const items = QUIZ.map((item, index) => {
     const isRight = index >= mistakes;
-    return [`termination/${item.id}`, { isRight, wasRightFirst: isRight, attempts: 1, savedAt: 1, hash: hashOf(item) }];
+    const id = `termination/${item.id}`;
+    return [id, { isRight, wasRightFirst: isRight, attempts: 1, savedAt: 1, hash: hashes[id] }];
   });
   return JSON.stringify({ schema: "workbook.progress/v1", labs: {}, items: Object.fromEntries(items) });
 }

@@ -22,10 +22,6 @@ checksRedundant:
   source: fmw9i3
   linted: 6lluwe
   text: 标为冗余的检查项确实冗余
-confidenceItems:
-  source: j90m0z
-  linted: murc2o
-  text: 询问把握程度的题目
 cueScore:
   source: p3wz0c
   linted: it99vd

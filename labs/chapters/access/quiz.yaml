@@ -10,7 +10,6 @@ forbidden:
 
 new-account:
   kind: predict-run
-  asksConfidence: true
   options: [own, all, no]
   right: no
   misconceptions: { own: accounts-can-read-their-namespace }
@@ -22,7 +21,6 @@ new-account:
 
 cluster-role-bound:
   kind: predict-run
-  asksConfidence: true
   options: [everywhere, namespace, nowhere]
   right: namespace
   misconceptions: { everywhere: cluster-roles-apply-everywhere }
@@ -37,7 +35,6 @@ cluster-role-bound:
 
 two-roles:
   kind: predict-run
-  asksConfidence: true
   options: [yes, stricter, newer]
   right: yes
   misconceptions: { stricter: the-stricter-role-wins }
@@ -52,7 +49,6 @@ two-roles:
 
 get-is-not-list:
   kind: predict-run
-  asksConfidence: true
   options: [all, empty, forbidden]
   right: forbidden
   misconceptions: { all: get-includes-list }
@@ -84,7 +80,6 @@ listing-nodes:
 
 non-root:
   kind: predict-run
-  asksConfidence: true
   options: [refused, chosen, warning]
   right: refused
   misconceptions: { chosen: non-root-picks-a-user }

@@ -1,6 +1,5 @@
 short-mask:
   kind: predict-run
-  asksConfidence: true
   options: [routed, local, corrected]
   right: local
   misconceptions: { routed: ip-classes/default-route-wins }
@@ -16,7 +15,6 @@ short-mask:
 
 no-way-back:
   kind: predict-run
-  asksConfidence: true
   options: [lost, works, dropped]
   right: lost
   misconceptions: { works: replies-retrace }
@@ -33,7 +31,6 @@ no-way-back:
 dhcp-other-link:
   kind: predict-run
   claims: [000-108]
-  asksConfidence: true
   options: [lease, router, own]
   right: own
   misconceptions: { lease: ip-classes/broadcast-is-world-wide }

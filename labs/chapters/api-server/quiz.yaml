@@ -1,6 +1,5 @@
 authorization:
   claims: [004-33, 004-34]
-  asksConfidence: true
   source: https://kubernetes.io/docs/reference/access-authn-authz/authorization/
   options: [identifies, decides, rewrites]
   right: decides
@@ -9,7 +8,6 @@ authorization:
 invalid-and-over-quota:
   kind: predict-run
   claims: [004-31, 004-35]
-  asksConfidence: true
   experiment: api-server-invalid-and-over-quota
   options: [validation, quota, permission]
   right: validation
@@ -18,7 +16,6 @@ invalid-and-over-quota:
 reads-and-hooks:
   kind: predict-run
   claims: [004-35]
-  asksConfidence: true
   experiment: api-server-reads-and-hooks
   options: [neither, both, only-reads]
   right: only-reads
@@ -34,7 +31,6 @@ hook-after-restart:
 
 conflict:
   claims: [004-20, 004-32]
-  asksConfidence: true
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/
   options: [again, correct, reread]
   right: reread
@@ -43,7 +39,6 @@ conflict:
 unversioned:
   kind: predict-run
   claims: [004-21]
-  asksConfidence: true
   experiment: api-server-unversioned-write
   options: [overwritten, conflict, merged]
   right: overwritten
@@ -59,7 +54,6 @@ versions:
 watch-old:
   kind: predict-run
   claims: [004-39]
-  asksConfidence: true
   experiment: api-server-watch-old
   options: [replayed, expired, silent]
   right: expired
@@ -106,7 +100,6 @@ defaults:
 missing-field:
   kind: predict-run
   claims: [001-09]
-  asksConfidence: true
   options: [rejected, accepted, warned]
   right: rejected
   run:
@@ -135,7 +128,6 @@ missing-field:
     matches: "denied request.*no such key"
 
 policy-and-deployment:
-  asksConfidence: true
   options:
     - kubectl
     - events
@@ -144,7 +136,6 @@ policy-and-deployment:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#failed-deployment
 
 two-policies:
-  asksConfidence: true
   options:
     - rejected
     - labeled
@@ -154,7 +145,6 @@ two-policies:
 
 patch-takes-over:
   kind: predict-run
-  asksConfidence: true
   options:
     - both
     - size

@@ -4,7 +4,6 @@ two-names:
   right: ana
 first-rule:
   kind: predict-run
-  asksConfidence: true
   options: [body, metadata, twice]
   right: body
   misconceptions: { metadata: specific-rule-wins }
@@ -22,7 +21,6 @@ first-rule:
       - ssh control-plane grep ledger /etc/kubernetes/pki/audit.log | jq -sc 'map(.requestObject.data.password)'
     matches: ^\["dHVsaXA="\]
 direct-read:
-  asksConfidence: true
   source: https://kubernetes.io/docs/concepts/security/api-server-bypass-risks/
   options: [anonymous, node, nothing]
   right: nothing
@@ -45,7 +43,6 @@ probe-refused:
   right: paths
 no-credentials:
   kind: predict-run
-  asksConfidence: true
   options: [unauthorized, forbidden, listed]
   right: forbidden
   misconceptions: { unauthorized: credentials-are-required }
@@ -55,7 +52,6 @@ no-credentials:
     matches: forbidden.*system:anonymous
 last-mode:
   kind: predict-run
-  asksConfidence: true
   options: [refused, allowed, invalid]
   right: allowed
   misconceptions: { refused: rbac-refuses-first }
@@ -69,7 +65,6 @@ last-mode:
     matches: ^yes
 issued-token:
   kind: predict-run
-  asksConfidence: true
   options: [works, unauthorized, forbidden]
   right: works
   misconceptions: { unauthorized: tokens-follow-their-requester, forbidden: tokens-follow-their-requester }

@@ -1,7 +1,6 @@
 how-many:
   kind: number
   claims: [002-37]
-  asksConfidence: true
   experiment: autoscaling-sized
   facts: { uses: 70 }
   unit: count
@@ -26,7 +25,6 @@ how-many:
 load-gone:
   kind: predict-run
   claims: [000-05]
-  asksConfidence: true
   experiment: autoscaling-shrinks
   options: [at-once, later, gradually]
   right: later
@@ -58,7 +56,6 @@ daemon-set:
 full-node:
   kind: predict-run
   claims: [002-46, 001-15]
-  asksConfidence: true
   experiment: autoscaling-full-node
   options: [wait, run, squeezed]
   right: wait
@@ -78,7 +75,6 @@ full-node:
 hot-nodes:
   kind: predict-run
   claims: [002-41]
-  asksConfidence: true
   experiment: autoscaling-busy-nodes
   options: [one-more, moved, same]
   right: same
@@ -141,7 +137,6 @@ queue:
 advice:
   kind: predict-run
   claims: [002-39, 002-40]
-  asksConfidence: true
   experiment: autoscaling-vpa-off
   options: [nothing, requests, replicas]
   right: nothing
@@ -196,7 +191,6 @@ abbreviation:
 
 who-wakes-it:
   claims: [002-44]
-  asksConfidence: true
   source: https://keda.sh/docs/concepts/scaling-deployments/
   options: [keda, hpa, service]
   right: keda
@@ -243,7 +237,6 @@ tiny-request:
     marks: ["cpu: +5m"]
 
 helper-without-request:
-  asksConfidence: true
   options: [limit, request, metrics]
   right: request
   run:

@@ -1,6 +1,5 @@
 root-image:
   kind: predict-run
-  asksConfidence: true
   options: [refused, switched, warned]
   right: refused
   misconceptions: { switched: non-root-chooses-a-user }
@@ -15,7 +14,6 @@ root-image:
 
 no-request:
   kind: predict-run
-  asksConfidence: true
   options: [node, zero, unknown]
   right: unknown
   misconceptions: { node: utilization-is-of-the-node }
@@ -30,7 +28,6 @@ no-request:
 
 apply-in-a-storm:
   kind: predict-run
-  asksConfidence: true
   options: [four, two, six]
   right: two
   misconceptions: { four: autoscaler-locks-the-count }
@@ -48,7 +45,6 @@ apply-in-a-storm:
 
 dead-node:
   kind: predict-run
-  asksConfidence: true
   options: [none, one, both]
   right: none
   misconceptions: { one: failover-is-immediate, both: failover-is-immediate }
@@ -117,7 +113,6 @@ review-budget:
     matches: "^1 0$"
 
 review-probes:
-  asksConfidence: true
   options: [pause, delay, ready]
   right: ready
   run:

@@ -1,7 +1,6 @@
 authorities:
   kind: number
   claims: [001-60]
-  asksConfidence: true
   experiment: certificates-authorities
   unit: count
   right: 3
@@ -22,7 +21,6 @@ signer:
 
 between-servers:
   claims: [001-63]
-  asksConfidence: true
   source: https://kubernetes.io/docs/setup/best-practices/certificates/
   options: [pair, none, front-proxy]
   right: none
@@ -53,7 +51,6 @@ in-a-pod:
 whose-fault:
   kind: predict-output
   claims: [001-64]
-  asksConfidence: true
   experiment: certificates-whose-fault
   facts: { name: admin.conf }
   options: [x509, login, forbidden]
@@ -68,7 +65,6 @@ whose-fault:
 scheduler-state:
   kind: predict-run
   claims: [001-64]
-  asksConfidence: true
   experiment: certificates-scheduler-state
   options: [running, crashes, works]
   right: running
@@ -77,7 +73,6 @@ scheduler-state:
 still-old:
   kind: predict-run
   claims: [001-60]
-  asksConfidence: true
   experiment: certificates-still-old
   options: [reads, keeps, dies]
   right: keeps

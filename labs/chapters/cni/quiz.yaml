@@ -1,7 +1,6 @@
 own-plugin:
   kind: predict-run
   claims: [000-54, 004-10]
-  asksConfidence: true
   experiment: cni-ready-made
   options: [own-plugin, ready, later]
   right: ready
@@ -52,7 +51,6 @@ order:
 
 who-assigns:
   claims: [000-87]
-  asksConfidence: true
   experiment: cni-who-assigns
   options: [bridge, server, host-local]
   right: host-local
@@ -84,7 +82,6 @@ first-file:
 broken-file:
   kind: predict-run
   claims: [000-53]
-  asksConfidence: true
   experiment: cni-broken-file
   options: [not-ready, next, known]
   right: not-ready
@@ -113,7 +110,6 @@ next-address:
 pool-size:
   kind: number
   claims: [000-55]
-  asksConfidence: true
   experiment: cni-pool-size
   unit: count
   right: 13
@@ -128,7 +124,6 @@ pool-size:
 past-the-node:
   kind: predict-run
   claims: [000-57]
-  asksConfidence: true
   experiment: cni-past-the-node
   options: [both, other-machine, node]
   right: other-machine
@@ -150,7 +145,6 @@ names:
   misconceptions: { plugin: plugins-do-names, kubelet: plugins-do-names }
 
 flannel-backend:
-  asksConfidence: true
   source: https://github.com/flannel-io/flannel/blob/04e17d4b81ca/Documentation/backends.md
   options: [host-gw, either, vxlan]
   right: vxlan
@@ -164,7 +158,6 @@ flannel-agent:
   section: calico-and-cilium
 
 choose-add-on:
-  asksConfidence: true
   source: https://docs.tigera.io/calico/latest/networking/configuring/vxlan-ipip
   options: [masquerade, bgp, host-gw]
   right: bgp
@@ -228,7 +221,6 @@ plugin-deleted:
     picture: { view: packets, calls: [{ from: restarted, to: old }, { from: new, to: old }] }
 
 no-default-route:
-  asksConfidence: true
   options: [pod, node, bridge]
   right: pod
   run:
@@ -245,7 +237,6 @@ no-default-route:
     marks: [unreachable, 1 packets received]
 
 leaked-addresses:
-  asksConfidence: true
   options: [small, leaked, others]
   right: leaked
   section: when-addresses-run-out

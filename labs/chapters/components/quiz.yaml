@@ -1,7 +1,6 @@
 control-plane-down:
   kind: predict-run
   claims: [000-09, 000-15]
-  asksConfidence: true
   experiment: components-control-plane-down
   options: [stopped, answered, unwatched]
   right: answered
@@ -32,7 +31,6 @@ control-plane-down:
 without-etcd:
   kind: predict-run
   claims: [000-12, 000-14, 004-12]
-  asksConfidence: true
   experiment: components-proxies-without-etcd
   options: [stopped, frozen, follow]
   right: follow
@@ -60,7 +58,6 @@ without-etcd:
 without-api:
   kind: predict-run
   claims: [000-14]
-  asksConfidence: true
   experiment: components-proxies-without-api
   options: [frozen, follow, stopped]
   right: frozen
@@ -82,7 +79,6 @@ without-api:
 names-down:
   kind: predict-run
   claims: [000-17]
-  asksConfidence: true
   experiment: components-without-names
   options: [answered, lost, stale]
   right: answered
@@ -109,7 +105,6 @@ proxies-dead:
 
 bare-pod:
   claims: [000-10]
-  asksConfidence: true
   experiment: components-controllers-dead
   options: [runs, pending, refused]
   right: runs
@@ -143,7 +138,6 @@ kubelets-dead:
 logs:
   kind: predict-run
   claims: [004-13]
-  asksConfidence: true
   experiment: components-logs-without-kubelet
   options: [both, only-get, neither]
   right: only-get
@@ -159,7 +153,6 @@ scale-apart:
 leases:
   kind: number
   claims: [000-16]
-  asksConfidence: true
   experiment: components-lease-renewals
   unit: count
   right: 60
@@ -200,14 +193,12 @@ jobs:
 
 by-hand:
   claims: [000-08]
-  asksConfidence: true
   experiment: components-same-without-kubectl
   options: [refused, same, other]
   right: same
   misconceptions: { refused: kubectl-is-special, other: kubectl-is-special }
 
 mirror-deleted:
-  asksConfidence: true
   source: https://kubernetes.io/docs/concepts/workloads/pods/static-pods/
   options: [keeps-running, stops, moves]
   right: keeps-running
@@ -229,7 +220,6 @@ assigned-but-pending:
   right: kubelet
 
 one-node-is-stale:
-  asksConfidence: true
   options: [dns, proxy, kubelet]
   right: proxy
   section: kube-proxy

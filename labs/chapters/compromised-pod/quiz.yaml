@@ -1,7 +1,6 @@
 # cspell:ignore Privs
 read-only-mount:
   kind: predict-run
-  asksConfidence: true
   options: [none, own, node]
   right: node
   misconceptions: { none: read-only-is-harmless }
@@ -41,7 +40,6 @@ privileged-with-profile:
     matches: Seccomp:\s0
 label-after-the-pod:
   kind: predict-run
-  asksConfidence: true
   options: [evicted, stays, refused]
   right: stays
   misconceptions: { evicted: admission-removes-pods }
@@ -64,7 +62,6 @@ still-admitted:
   right: token
 group-binding:
   kind: predict-run
-  asksConfidence: true
   options: [both, own, group]
   right: both
   misconceptions: { own: only-named-bindings-count }
@@ -80,7 +77,6 @@ group-binding:
     matches: ^yes\s+yes
 edited-profile:
   kind: predict-run
-  asksConfidence: true
   options: [succeeds, refused, killed]
   right: succeeds
   misconceptions: { refused: profiles-are-reloaded }

@@ -1,7 +1,6 @@
 # cspell:ignore Blbi
 variable-after-change:
   kind: predict-run
-  asksConfidence: true
   options: [new, old, restart]
   right: old
   misconceptions: { new: variables-follow-the-configmap }
@@ -20,7 +19,6 @@ variable-after-change:
 
 file-after-change:
   kind: predict-run
-  asksConfidence: true
   options: [new, old, missing]
   right: new
   run:
@@ -57,7 +55,6 @@ file-after-change:
 
 missing-configmap:
   kind: predict-run
-  asksConfidence: true
   options: [rejected, empty, waits]
   right: waits
   section: use-them-as-environment-variables
@@ -84,7 +81,6 @@ missing-configmap:
 
 read-a-secret:
   kind: predict-run
-  asksConfidence: true
   options: [key, decode, hash]
   right: decode
   misconceptions: { key: secrets-are-encrypted }
@@ -97,7 +93,6 @@ read-a-secret:
 
 empty-dir-restart:
   kind: predict-run
-  asksConfidence: true
   options: [kept, emptied, image]
   right: kept
   misconceptions: { emptied: restart-empties-the-volume }
@@ -135,7 +130,6 @@ empty-dir-restart:
 
 delete-the-claim:
   kind: predict-run
-  asksConfidence: true
   options: [kept, refused, deleted]
   right: deleted
   misconceptions: { kept: persistent-means-permanent }

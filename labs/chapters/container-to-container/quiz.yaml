@@ -1,7 +1,6 @@
 fresh:
   kind: predict-output
   claims: [003-25, 003-26]
-  asksConfidence: true
   experiment: container-to-container-fresh
   options: [eth0, down, up]
   right: down
@@ -9,7 +8,6 @@ fresh:
 
 inherited:
   claims: [003-29, 003-179]
-  asksConfidence: true
   experiment: container-to-container-inherited
   options: [parent, machine, fresh]
   right: parent
@@ -18,7 +16,6 @@ inherited:
 listed:
   kind: predict-output
   claims: [003-28]
-  asksConfidence: true
   experiment: container-to-container-listed
   options: [number, command, nothing]
   right: nothing
@@ -43,7 +40,6 @@ moved:
 other-localhost:
   kind: predict-run
   claims: [000-42, 003-31]
-  asksConfidence: true
   experiment: container-to-container-other-localhost
   options: [answered, refused, silent]
   right: refused
@@ -51,7 +47,6 @@ other-localhost:
 
 own-address:
   claims: [000-45, 000-86, 001-75]
-  asksConfidence: true
   experiment: container-to-container-own-address-device
   options: [eth0, cni0, lo]
   right: lo
@@ -70,7 +65,6 @@ port-clash:
 count:
   kind: number
   claims: [003-24, 003-33]
-  asksConfidence: true
   experiment: container-to-container-count
   facts: { pods: 4, host: 1, right: 4 }
   unit: count
@@ -96,7 +90,6 @@ holder:
 sandbox-address:
   kind: predict-run
   claims: [003-32]
-  asksConfidence: true
   experiment: container-to-container-sandbox-address
   options: [same, new, none]
   right: new

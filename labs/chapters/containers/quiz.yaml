@@ -1,7 +1,6 @@
 kernels:
   kind: predict-run
   claims: [001-21, 001-22]
-  asksConfidence: true
   experiment: containers-kernels
   options: [own, same]
   right: same
@@ -9,7 +8,6 @@ kernels:
 
 controllers:
   claims: [001-30]
-  asksConfidence: true
   experiment: containers-no-controller
   options: [io, bandwidth, pids, none]
   right: bandwidth
@@ -21,7 +19,6 @@ controllers:
 without-limits:
   kind: predict-run
   claims: [001-25]
-  asksConfidence: true
   experiment: containers-without-limits
   options: [all, requested, half]
   right: all
@@ -30,7 +27,6 @@ without-limits:
 share:
   kind: number
   claims: [001-31]
-  asksConfidence: true
   experiment: containers-share
   facts: { a: 600, b: 200, right: 75 }
   unit: percent
@@ -60,7 +56,6 @@ over-limit:
 shared-in-a-pod:
   kind: multiple
   claims: [000-43, 000-44, 000-46, 000-47, 001-24]
-  asksConfidence: true
   experiment: containers-shared-in-a-pod
   options: [net, pid, ipc, mnt, uts]
   right: [net, ipc, uts]
@@ -76,7 +71,6 @@ new-mounts:
 
 sandbox:
   claims: [001-22]
-  asksConfidence: true
   experiment: containers-sandbox-after-crash
   options: [runs-on, moves, falls]
   right: falls
@@ -120,7 +114,6 @@ who-does-what:
   misconception: container-is-a-machine
 
 enter-one:
-  asksConfidence: true
   options:
     - container
     - node
@@ -129,7 +122,6 @@ enter-one:
   source: https://man7.org/linux/man-pages/man1/nsenter.1.html
 
 changed-file:
-  asksConfidence: true
   options:
     - one
     - two
@@ -138,7 +130,6 @@ changed-file:
   source: https://docs.kernel.org/filesystems/overlayfs.html
 
 reported-memory:
-  asksConfidence: true
   options:
     - same
     - killed

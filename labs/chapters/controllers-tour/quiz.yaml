@@ -1,7 +1,6 @@
 what-rolls-out:
   kind: predict-run
   claims: [004-58]
-  asksConfidence: true
   experiment: tour-what-rolls-out
   options: [replicas, strategy, image]
   right: image
@@ -10,7 +9,6 @@ what-rolls-out:
 most:
   kind: number
   claims: [004-59]
-  asksConfidence: true
   experiment: tour-most-in-rollout
   facts: { replicas: 10, right: 13 }
   unit: count
@@ -47,7 +45,6 @@ fewest:
 scaled-set:
   kind: predict-run
   claims: [004-57]
-  asksConfidence: true
   experiment: tour-scaled-set
   options: [stays, put-back, rolls]
   right: put-back
@@ -62,7 +59,6 @@ bare-pod:
 
 who-places:
   claims: [004-56]
-  asksConfidence: true
   experiment: tour-who-places-daemons
   options: [controller, kubelet, scheduler]
   right: scheduler
@@ -89,7 +85,6 @@ pods-of-a-job:
 claims-stay:
   kind: predict-run
   claims: [004-60]
-  asksConfidence: true
   experiment: tour-claims-after-deletion
   options: [stays, deleted, released]
   right: stays
@@ -141,7 +136,6 @@ endpoints:
 unknown-finalizer:
   kind: predict-run
   claims: [004-65]
-  asksConfidence: true
   experiment: tour-unknown-finalizer
   options: [waits, gone, refused]
   right: waits
@@ -150,7 +144,6 @@ unknown-finalizer:
 volume:
   kind: number
   claims: [004-66]
-  asksConfidence: true
   experiment: tour-volume-for
   facts: { asked: 8, right: 20 }
   unit: count

@@ -1,6 +1,5 @@
 desired:
   claims: [002-80]
-  asksConfidence: true
   source: https://kubernetes.io/docs/concepts/architecture/controller/
   options: [controller, user, scheduler]
   right: user
@@ -9,7 +8,6 @@ desired:
 reaction:
   kind: predict-run
   claims: [002-78, 002-81]
-  asksConfidence: true
   experiment: controllers-reaction
   options: [at-once, next-period, kubelet-first]
   right: at-once
@@ -17,7 +15,6 @@ reaction:
 
 equal:
   claims: [002-83, 003-08]
-  asksConfidence: true
   source: https://kubernetes.io/docs/concepts/architecture/controller/
   options: [returns, asks-on, waits]
   right: waits
@@ -34,7 +31,6 @@ drift:
 created-after-return:
   kind: number
   claims: [003-07, 004-54]
-  asksConfidence: true
   experiment: controllers-created-after-return
   facts: { meanwhile: 6, wish: 4, created: 1 }
   unit: count
@@ -61,7 +57,6 @@ two-managers:
 unfitting-node:
   kind: predict-run
   claims: [002-82]
-  asksConfidence: true
   experiment: controllers-unfitting-node
   options: [moved, replaced, stays]
   right: stays
@@ -77,7 +72,6 @@ orphan:
 
 stray:
   claims: [004-54]
-  asksConfidence: true
   experiment: controllers-stray
   options: [one-deleted, four, refused]
   right: one-deleted
@@ -100,7 +94,6 @@ deployment-alone:
 
 second-apply:
   claims: [002-80, 003-10]
-  asksConfidence: true
   experiment: controllers-second-apply
   options: [refused, overwrites, merged]
   right: refused

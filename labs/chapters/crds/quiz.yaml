@@ -1,7 +1,6 @@
 alone:
   kind: predict-run
   claims: [001-39]
-  asksConfidence: true
   experiment: crds-alone
   options: [something, warned, nothing]
   right: nothing
@@ -25,7 +24,6 @@ no-schema:
 one-file:
   kind: predict-run
   claims: [001-38]
-  asksConfidence: true
   experiment: crds-too-early
   options: [created, later, refused]
   right: refused
@@ -34,7 +32,6 @@ one-file:
 colour:
   kind: predict-run
   claims: [001-39]
-  asksConfidence: true
   experiment: crds-unknown-field
   options: [kept, dropped, hidden]
   right: dropped
@@ -50,7 +47,6 @@ two-storages:
 renamed:
   kind: predict-run
   claims: [001-39]
-  asksConfidence: true
   experiment: crds-renamed
   options: [lost, kept, translated]
   right: kept
@@ -59,7 +55,6 @@ renamed:
 deleted:
   kind: predict-run
   claims: [001-37]
-  asksConfidence: true
   experiment: crds-definition-deleted
   options: [kept, gone, refused]
   right: gone
@@ -97,7 +92,6 @@ names:
   misconception: indentation-is-all
 
 operator-stopped:
-  asksConfidence: true
   options:
     - replaced
     - waits
@@ -106,7 +100,6 @@ operator-stopped:
   source: https://kubernetes.io/docs/concepts/extend-kubernetes/operator/
 
 status-permission:
-  asksConfidence: true
   options:
     - verb
     - resource
@@ -115,7 +108,6 @@ status-permission:
   source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources
 
 object-first:
-  asksConfidence: true
   options:
     - start
     - change

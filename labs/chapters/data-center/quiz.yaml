@@ -1,7 +1,6 @@
 one-client:
   kind: predict-run
   claims: [000-68]
-  asksConfidence: true
   options: [turns, same, ports]
   right: same
   misconceptions: { turns: ecmp-takes-turns, ports: load-balancing/routers-read-ports }
@@ -18,7 +17,6 @@ one-client:
 static-route:
   kind: predict-run
   claims: [000-66]
-  asksConfidence: true
   options: [both, healthy, gone]
   right: both
   misconceptions: { healthy: routers-check-health, gone: routers-check-health }
@@ -35,7 +33,6 @@ static-route:
 
 hold-time:
   kind: predict-run
-  asksConfidence: true
   options: [at-once, longer, shorter]
   right: shorter
   misconceptions: { at-once: bgp-is-instant }
@@ -55,7 +52,6 @@ hold-time:
 
 still-announced:
   kind: predict-run
-  asksConfidence: true
   options: [withdraws, continues, retries]
   right: continues
   misconceptions: { withdraws: bgp-checks-the-service, retries: routers-check-health }
@@ -104,7 +100,6 @@ shared-vip:
     { own: load-balancing/balancers-rewrite-addresses, server: load-balancing/balancers-rewrite-addresses }
 
 not-announced:
-  asksConfidence: true
   options: [pool, rules, announcement]
   right: announcement
   run:
@@ -120,13 +115,11 @@ not-announced:
     matches: Welcome to nginx[^]*Received 0
 
 one-busy-node:
-  asksConfidence: true
   options: [one, pods, all]
   right: one
   source: https://metallb.universe.tf/concepts/layer2/
 
 stale-cache:
-  asksConfidence: true
   options: [dns, mac, pod]
   right: mac
   run:
@@ -140,13 +133,11 @@ stale-cache:
     matches: 'link/ether (\S+)[^]*10\.8\.0\.80 dev br0 lladdr \1'
 
 rehash:
-  asksConfidence: true
   options: [hold, leader, hash]
   right: hash
   source: https://metallb.universe.tf/concepts/bgp/
 
 local-announcers:
-  asksConfidence: true
   options: [two, four, five]
   right: two
   source: https://metallb.universe.tf/usage/

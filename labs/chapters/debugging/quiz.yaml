@@ -1,6 +1,5 @@
 log-after-restart:
   kind: predict-run
-  asksConfidence: true
   options: [all, current, error]
   right: current
   misconceptions: { all: log-spans-restarts }
@@ -15,7 +14,6 @@ log-after-restart:
 
 log-after-replacement:
   kind: predict-run
-  asksConfidence: true
   options: [old, current, nothing]
   right: nothing
   misconceptions: { old: previous-means-previous-pod }
@@ -30,7 +28,6 @@ log-after-replacement:
 
 log-in-a-file:
   kind: predict-run
-  asksConfidence: true
   options: [empty, file, events]
   right: empty
   misconceptions: { file: logs-reads-files }
@@ -45,7 +42,6 @@ log-in-a-file:
 
 debug-container:
   kind: predict-run
-  asksConfidence: true
   options: [restart, copy, same]
   right: same
   misconceptions: { restart: debug-restarts-the-pod }
@@ -58,7 +54,6 @@ debug-container:
 
 no-pod-at-all:
   kind: predict-run
-  asksConfidence: true
   options: [node, set, service]
   right: set
   run:
@@ -153,7 +148,6 @@ which-step-is-broken:
     marks: [^cache]
 
 one-port-refuses:
-  asksConfidence: true
   options: [declared, service, address]
   right: address
   run:

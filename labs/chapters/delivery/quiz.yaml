@@ -1,7 +1,6 @@
 not-pushed:
   kind: predict-run
   misconceptions: { interval: reconcile-ships-local-commits }
-  asksConfidence: true
   options: [interval, local, refused]
   right: local
   section: release
@@ -57,7 +56,6 @@ same-tag:
 ready-but-broken:
   kind: predict-run
   misconceptions: { rolled-back: flux-rolls-back }
-  asksConfidence: true
   options: [rolled-back, outdated, accepted]
   right: accepted
   section: blocked
@@ -145,7 +143,6 @@ renamed-claim:
 rollback-returns:
   kind: predict-run
   misconceptions: { restart: undo-lasts }
-  asksConfidence: true
   options: [history, revert, restart]
   right: revert
   section: rollback
@@ -166,7 +163,6 @@ rollback-returns:
 extra-object:
   kind: predict-run
   misconceptions: { pruned: prune-deletes-everything-else }
-  asksConfidence: true
   options: [stays, pruned, committed]
   right: stays
   section: prune

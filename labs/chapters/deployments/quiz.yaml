@@ -1,6 +1,5 @@
 delete-all-pods:
   kind: predict-run
-  asksConfidence: true
   options: [none, new, same]
   right: new
   misconceptions: { none: deleting-pods-stops-the-app }
@@ -41,7 +40,6 @@ two-labels:
 
 selector-mismatch:
   kind: predict-run
-  asksConfidence: true
   options: [endless, corrected, rejected]
   right: rejected
   section: labels-and-selectors
@@ -67,7 +65,6 @@ selector-mismatch:
 
 scale-then-apply:
   kind: predict-run
-  asksConfidence: true
   options: [file, command, sum]
   right: file
   misconceptions: { command: scaling-outlasts-apply }
@@ -141,7 +138,6 @@ starts-a-rollout:
 
 bad-image:
   kind: predict-run
-  asksConfidence: true
   options: [outage, automatic, stalls]
   right: stalls
   misconceptions: { outage: old-pods-stop-first, automatic: rollback-is-automatic }
@@ -176,7 +172,6 @@ bad-image:
 
 undo-twice:
   kind: predict-run
-  asksConfidence: true
   options: [oldest, middle, newest]
   right: newest
   misconceptions: { oldest: undo-walks-backwards }
@@ -244,7 +239,6 @@ empty-new-node:
     picture: { view: nodes, apps: [{ name: web }] }
 
 bug-is-back:
-  asksConfidence: true
   options: [file, scaling, rollback]
   right: file
   section: scale-up-and-down

@@ -1,7 +1,6 @@
 two-centres:
   kind: predict-run
   claims: [000-19]
-  asksConfidence: true
   experiment: recovery-two-centres
   options: [taken, after-election, refused]
   right: refused
@@ -31,7 +30,6 @@ far-write:
 spare-centre:
   kind: predict-run
   claims: [000-19, 000-24]
-  asksConfidence: true
   experiment: recovery-spare-centre
   options: [slower, as-before, faster]
   right: slower
@@ -39,7 +37,6 @@ spare-centre:
 
 learner:
   claims: [000-19]
-  asksConfidence: true
   experiment: recovery-learner
   options: [taken, refused, promoted]
   right: refused
@@ -54,7 +51,6 @@ small-side:
 
 continents:
   claims: [000-19]
-  asksConfidence: true
   experiment: recovery-election-timeout
   options: [no-leader, works, only-slow]
   right: no-leader
@@ -63,7 +59,6 @@ continents:
 copies:
   kind: number
   claims: [000-20]
-  asksConfidence: true
   experiment: recovery-copies
   facts: { replicas: 4 }
   unit: count
@@ -85,7 +80,6 @@ after-the-cut:
 
 deleted:
   claims: [000-20]
-  asksConfidence: true
   experiment: recovery-deleted
   options: [far-member, followers, no-member]
   right: no-member
@@ -102,7 +96,6 @@ after-restore:
 late-orders:
   kind: number
   claims: [000-20]
-  asksConfidence: true
   experiment: recovery-late-orders
   facts: { lag: 15 }
   unit: s

@@ -8,7 +8,6 @@ since:
 
 source:
   claims: [003-110, 003-114]
-  asksConfidence: true
   experiment: dns-source
   options: [etcd, file, api-server]
   right: api-server
@@ -16,7 +15,6 @@ source:
 
 who-writes:
   claims: [003-105, 003-113]
-  asksConfidence: true
   experiment: dns-who-writes
   options: [kubelet, coredns, image]
   right: kubelet
@@ -25,7 +23,6 @@ who-writes:
 host-network:
   kind: predict-run
   claims: [003-105]
-  asksConfidence: true
   experiment: dns-host-network
   options: [cluster, node, nobody]
   right: node
@@ -41,7 +38,6 @@ unnamed-port:
 nobody-ready:
   kind: predict-run
   claims: [003-74, 003-107]
-  asksConfidence: true
   experiment: dns-nobody-ready
   options: [nothing, cluster-ip, pods]
   right: nothing
@@ -50,7 +46,6 @@ nobody-ready:
 queries:
   kind: number
   claims: [003-106]
-  asksConfidence: true
   experiment: dns-queries
   facts: { name: www.example.com }
   unit: count
@@ -74,7 +69,6 @@ pod-name:
 new-service:
   kind: predict-run
   claims: [003-103, 003-110, 003-111]
-  asksConfidence: true
   experiment: dns-new-service
   options: [later, restart, at-once]
   right: at-once

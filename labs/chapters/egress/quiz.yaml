@@ -1,7 +1,6 @@
 seen-as:
   kind: predict-run
   claims: [003-122, 003-130]
-  asksConfidence: true
   experiment: egress-seen-as
   options: [pod, node, public]
   right: public
@@ -17,7 +16,6 @@ hook:
 
 author:
   claims: [003-124]
-  asksConfidence: true
   experiment: egress-author
   options: [plugin, kube-proxy, api-server]
   right: plugin
@@ -26,7 +24,6 @@ author:
 without-rule:
   kind: predict-run
   claims: [003-123, 003-128]
-  asksConfidence: true
   experiment: egress-untranslated
   options: [answered, gateway, partner]
   right: gateway
@@ -42,7 +39,6 @@ way-back:
 private-node:
   kind: predict-run
   claims: [003-120, 003-119]
-  asksConfidence: true
   experiment: egress-private-node
   options: [nat-gateway, internet-gateway, ingress]
   right: nat-gateway
@@ -59,7 +55,6 @@ three-nodes:
 closed-door:
   kind: predict-run
   claims: [003-117]
-  asksConfidence: true
   experiment: egress-answers-get-in
   options: [silence, answered, refused]
   right: answered

@@ -1,7 +1,6 @@
 four-run:
   kind: predict-run
   claims: [004-27]
-  asksConfidence: true
   experiment: etcd-four-run
   options: [refused, it-runs, two-leaders]
   right: it-runs
@@ -29,7 +28,6 @@ quorum:
 tolerated:
   kind: number
   claims: [004-26, 004-27]
-  asksConfidence: true
   experiment: etcd-tolerated
   facts: { members: 6 }
   unit: count
@@ -53,7 +51,6 @@ tolerated:
 
 more-members:
   claims: [000-24]
-  asksConfidence: true
   experiment: etcd-more-members
   options: [faster, not-faster, five-times]
   right: not-faster
@@ -62,7 +59,6 @@ more-members:
 minority-reads:
   kind: predict-run
   claims: [004-26]
-  asksConfidence: true
   experiment: etcd-minority-reads
   options: [all, those-that-may-be-old, none]
   right: those-that-may-be-old
@@ -80,7 +76,6 @@ minority-reads:
 version-step:
   kind: predict-run
   claims: [004-19]
-  asksConfidence: true
   experiment: etcd-version-step
   options: [by-one, not-at-all, by-more]
   right: by-more
@@ -107,7 +102,6 @@ stale-write:
 blind-patches:
   kind: predict-run
   claims: [004-21]
-  asksConfidence: true
   experiment: etcd-blind-patches
   options: [last-wins, second-is-refused, first-stays]
   right: last-wins
@@ -124,7 +118,6 @@ blind-patches:
 acknowledged:
   kind: predict-run
   claims: [000-25]
-  asksConfidence: true
   experiment: etcd-acknowledged
   options: [survives, lost, when-it-returns]
   right: survives
@@ -206,7 +199,6 @@ space-exceeded:
 
 after-a-restore:
   claims: [004-16]
-  asksConfidence: true
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   options: [both, only-old, only-new]
   right: only-old
@@ -240,7 +232,6 @@ exported-manifest:
   right: stale
 
 scrapped-member:
-  asksConfidence: true
   options: [even, leader, listed]
   right: listed
   experiment: etcd-scrapped-member

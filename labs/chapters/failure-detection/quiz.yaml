@@ -1,7 +1,6 @@
 after-loss:
   kind: predict-run
   claims: [002-60, 001-59]
-  asksConfidence: true
   experiment: failure-after-loss
   options: [moved, new, lost]
   right: new
@@ -10,7 +9,6 @@ after-loss:
 bare:
   kind: predict-run
   claims: [002-60]
-  asksConfidence: true
   experiment: failure-bare
   options: [lost, new, later]
   right: lost
@@ -27,7 +25,6 @@ twenty-seconds:
 two-minutes:
   kind: predict-run
   claims: [002-60]
-  asksConfidence: true
   experiment: failure-after-two-minutes
   options: [waits, replaced, moved]
   right: waits
@@ -36,7 +33,6 @@ two-minutes:
 kubelet-stopped:
   kind: predict-run
   claims: [002-59, 002-62]
-  asksConfidence: true
   experiment: failure-kubelet-stopped
   options: [stopped, runs, restarted]
   right: runs
@@ -52,7 +48,6 @@ stateful-set:
 everybody-silent:
   kind: predict-run
   claims: [002-63]
-  asksConfidence: true
   experiment: failure-everybody-silent
   options: [kept, evicted, half]
   right: kept
@@ -78,7 +73,6 @@ back-in-time:
 
 health:
   claims: [002-62, 002-65]
-  asksConfidence: true
   experiment: failure-kubelet-says-ok
   options: [ill, silent, well]
   right: well

@@ -11,7 +11,6 @@ where-it-runs:
 
 missing-image:
   kind: predict-run
-  asksConfidence: true
   options: [refused, latest, created]
   right: created
   misconceptions: { refused: created-means-running }
@@ -22,7 +21,6 @@ missing-image:
 
 deleted-pod:
   kind: predict-run
-  asksConfidence: true
   options: [gone, replaced, stopped]
   right: gone
   misconceptions: { replaced: every-pod-is-replaced }
@@ -36,7 +34,6 @@ deleted-pod:
 
 apply-twice:
   kind: predict-run
-  asksConfidence: true
   options: [second, unchanged, error]
   right: unchanged
   misconceptions: { second: apply-always-creates }
@@ -60,7 +57,6 @@ apply-twice:
 
 other-namespace:
   kind: predict-run
-  asksConfidence: true
   options: [listed, error, hidden]
   right: hidden
   misconceptions: { listed: get-lists-every-namespace }
@@ -74,7 +70,6 @@ other-namespace:
 
 change-a-variable:
   kind: predict-run
-  asksConfidence: true
   options: [refused, live, restarted]
   right: refused
   misconceptions: { live: pods-are-editable }
@@ -158,7 +153,6 @@ forward-backward:
     marks: ["Hello, world"]
 
 created-but-not-found:
-  asksConfidence: true
   options: [namespace, container, pulling]
   right: namespace
   run:

@@ -27,7 +27,6 @@ flux-finds-nothing:
     marks: ['^visits\s+web\s.*False']
 
 helm-label:
-  asksConfidence: true
   options: [upgrade, git, secret]
   right: git
   misconceptions: { upgrade: label-proves-owner }
@@ -50,7 +49,6 @@ helm-label:
 
 owned-hpa:
   kind: predict-run
-  asksConfidence: true
   options: [stays, reset, copied]
   right: reset
   misconceptions: { stays: accepted-means-lasting }
@@ -82,7 +80,6 @@ pod-of-an-operator:
   right: custom
 
 unexpected-line:
-  asksConfidence: true
   options: [colleague, cluster, default]
   right: cluster
   misconceptions: { colleague: diff-is-my-edit }
@@ -103,7 +100,6 @@ diff-fails-the-job:
 
 removed-file:
   kind: predict-run
-  asksConfidence: true
   options: [deletion, nothing, error]
   right: nothing
   misconceptions: { deletion: empty-diff-is-safe }
@@ -144,7 +140,6 @@ old-revision:
 
 old-template:
   kind: predict-run
-  asksConfidence: true
   options: [new, old, mixed]
   right: mixed
   misconceptions: { new: every-controller-rolls-out }

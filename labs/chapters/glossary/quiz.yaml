@@ -9,7 +9,6 @@ layer-four:
 same-port:
   kind: predict-run
   claims: [003-171, 003-172]
-  asksConfidence: true
   experiment: glossary-same-port
   options: [nothing, port, address]
   right: port
@@ -26,7 +25,6 @@ other-server:
 learned:
   kind: predict-run
   claims: [003-183, 003-184]
-  asksConfidence: true
   experiment: glossary-learned
   options: [sender, nobody, receiver]
   right: sender
@@ -34,7 +32,6 @@ learned:
 
 on-a-device:
   claims: [003-191, 003-199]
-  asksConfidence: true
   experiment: glossary-on-a-device
   options: [all, iptables, ipvs]
   right: ipvs
@@ -58,7 +55,6 @@ localhost:
 
 block:
   claims: [003-185, 003-186, 003-187, 003-188]
-  asksConfidence: true
   experiment: glossary-block
   options: [192.0.2.200, 192.0.2.100, 192.0.2.200 and 192.0.2.100]
   right: 192.0.2.100
@@ -75,7 +71,6 @@ pair:
 full:
   kind: predict-run
   claims: [003-196, 003-197, 003-198]
-  asksConfidence: true
   experiment: glossary-full
   options: [answered, refused, dropped]
   right: dropped
@@ -101,14 +96,12 @@ reply-seen:
   right: back
 
 empty-capture:
-  asksConfidence: true
   claims: [003-176]
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
   options: [lost, rules, nothing]
   right: nothing
 
 from-the-node:
-  asksConfidence: true
   claims: [003-192]
   source: https://man7.org/linux/man-pages/man8/iptables.8.html
   options: [firewall, listen, forwarding]

@@ -1,6 +1,5 @@
 one-value:
   kind: predict-run
-  asksConfidence: true
   options: [one, three, zero]
   right: one
   misconceptions: { three: upgrade-keeps-values }
@@ -16,7 +15,6 @@ one-value:
 
 missing-image:
   kind: predict-run
-  asksConfidence: true
   options: [failed, pending, deployed]
   right: deployed
   misconceptions: { failed: deployed-means-running }
@@ -32,7 +30,6 @@ missing-image:
 
 deleted-object:
   kind: predict-run
-  asksConfidence: true
   options: [restored, nothing, removed]
   right: nothing
   misconceptions: { restored: helm-is-a-controller }
@@ -45,7 +42,6 @@ deleted-object:
 
 typo:
   kind: predict-run
-  asksConfidence: true
   options: [ignored, refused, works]
   right: ignored
   misconceptions: { refused: unknown-values-fail }
@@ -59,7 +55,6 @@ typo:
 
 rollback-number:
   kind: predict-run
-  asksConfidence: true
   options: [one, two, four]
   right: four
   section: upgrade-and-roll-back
@@ -154,7 +149,6 @@ choose:
   section: which-one-to-use
 
 renamed-value:
-  asksConfidence: true
   options: [lost, default, renamed]
   right: renamed
   section: preview
@@ -167,13 +161,11 @@ renamed-value:
     marks: ["^ +replicas: 1", "replicas: 5"]
 
 unquoted:
-  asksConfidence: true
   options: [indent, quote, yaml]
   right: quote
   source: https://helm.sh/docs/howto/charts_tips_and_tricks/
 
 overlay-image:
-  asksConfidence: true
   options: [image, deployment, both]
   right: image
   source: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
@@ -192,7 +184,6 @@ overlay-image:
     marks: [redis:7.4]
 
 dotted-key:
-  asksConfidence: true
   options: [key, defaults, reuse]
   right: key
   run:

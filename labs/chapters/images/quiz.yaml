@@ -1,6 +1,5 @@
 push-under-running-pod:
   kind: predict-run
-  asksConfidence: true
   options: [restarted, old, replaced]
   right: old
   misconceptions: { restarted: always-follows-the-tag }
@@ -27,7 +26,6 @@ push-under-running-pod:
 
 restart-with-cached-tag:
   kind: predict-run
-  asksConfidence: true
   options: [cached, fixed, none]
   right: cached
   misconceptions: { fixed: restart-pulls-again }
@@ -45,7 +43,6 @@ restart-with-cached-tag:
 
 deleted-in-a-later-layer:
   kind: predict-run
-  asksConfidence: true
   options: [nobody, builder, anyone]
   right: anyone
   misconceptions: { nobody: rm-removes-from-the-image }
@@ -72,7 +69,6 @@ deleted-in-a-later-layer:
 
 logged-in-laptop:
   kind: predict-run
-  asksConfidence: true
   options: [runs, fails, rejected]
   right: fails
   misconceptions: { runs: login-reaches-the-cluster }
@@ -90,7 +86,6 @@ logged-in-laptop:
 
 default-policy:
   kind: predict-run
-  asksConfidence: true
   options: [always, present, never]
   right: always
   run:
@@ -155,7 +150,6 @@ stage-inherits:
   right: base
 
 flag-as-command:
-  asksConfidence: true
   options: [platform, shell, replaced]
   right: replaced
   section: from-a-dockerfile-to-a-pod

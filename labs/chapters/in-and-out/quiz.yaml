@@ -1,7 +1,6 @@
 cluster-ip:
   kind: predict-run
   claims: [000-73, 002-02]
-  asksConfidence: true
   experiment: in-and-out-cluster-ip
   options: [answer, silence, refused]
   right: silence
@@ -10,7 +9,6 @@ cluster-ip:
 node-port:
   kind: predict-run
   claims: [002-01, 002-02]
-  asksConfidence: true
   experiment: in-and-out-node-port
   options: [office, everybody, nobody]
   right: office
@@ -35,7 +33,6 @@ no-controller:
 first-policy:
   kind: predict-run
   claims: [002-05]
-  asksConfidence: true
   experiment: in-and-out-first-policy
   options: [closes, opens, same]
   right: closes
@@ -66,7 +63,6 @@ first-policy:
 closed-controller:
   kind: predict-run
   claims: [002-05]
-  asksConfidence: true
   experiment: in-and-out-closed-controller
   options: ["200", "404", "502"]
   right: "502"
@@ -75,7 +71,6 @@ closed-controller:
 way-out:
   kind: predict-run
   claims: [002-08]
-  asksConfidence: true
   experiment: in-and-out-way-out
   options: [silence, answer, question-only]
   right: answer

@@ -1,7 +1,6 @@
 no-cloud:
   kind: predict-run
   claims: [003-133, 004-62]
-  asksConfidence: true
   experiment: balancer-no-cloud
   options: [address, pending, refused]
   right: pending
@@ -18,7 +17,6 @@ made-again:
 sender:
   kind: predict-run
   claims: [003-141]
-  asksConfidence: true
   experiment: balancer-sender
   facts: { policy: Cluster }
   options: [client, node, balancer]
@@ -33,7 +31,6 @@ sender:
 reply:
   claims: [003-139]
   asks: reason
-  asksConfidence: true
   experiment: balancer-reply-to
   options: [balancer, pod, node]
   right: node
@@ -51,7 +48,6 @@ share:
   kind: number
   claims: [003-135]
   asks: reason
-  asksConfidence: true
   experiment: balancer-share
   facts: { first: 2, second: 1, requests: 600 }
   unit: count
@@ -93,7 +89,6 @@ range:
 public:
   claims: [002-02]
   asks: reason
-  asksConfidence: true
   experiment: balancer-address
   options: [port, public, name]
   right: port
@@ -116,14 +111,12 @@ targets:
   misconceptions: { nodes: every-node-serves, services: brings-a-balancer }
 
 unhealthy-targets:
-  asksConfidence: true
   options: [proxy, nothing, probe]
   right: nothing
   misconceptions: { proxy: every-node-serves }
   source: https://kubernetes.io/docs/tutorials/services/source-ip/
 
 proxy-source:
-  asksConfidence: true
   options: [proxy, masquerade, restart]
   right: proxy
   source: https://kubernetes.io/docs/tutorials/services/source-ip/

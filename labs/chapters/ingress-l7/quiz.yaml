@@ -1,7 +1,6 @@
 no-controller:
   kind: predict-run
   claims: [000-79, 004-08]
-  asksConfidence: true
   experiment: ingress-no-controller
   options: [refused, nothing, reached]
   right: nothing
@@ -10,7 +9,6 @@ no-controller:
 node-port:
   kind: predict-run
   claims: [003-148]
-  asksConfidence: true
   experiment: ingress-node-port
   options: [reached, refused, redirected]
   right: reached
@@ -49,7 +47,6 @@ cluster-ip:
 prefix:
   kind: predict-run
   claims: [003-157, 003-161]
-  asksConfidence: true
   experiment: ingress-prefix
   facts: { path: /foobar }
   options: [foo, rest, nobody]
@@ -90,7 +87,6 @@ star:
 status:
   kind: number
   claims: [003-142]
-  asksConfidence: true
   experiment: ingress-status
   facts: { fault: no Pod is ready }
   unit: count
@@ -109,7 +105,6 @@ status:
 
 forged:
   claims: [003-162]
-  asksConfidence: true
   experiment: ingress-forged
   options: [first, sender, last]
   right: last
@@ -159,7 +154,6 @@ listeners:
 
 missing-service:
   claims: [003-132]
-  asksConfidence: true
   experiment: ingress-missing-service
   options: [refused, told, other]
   right: told
@@ -198,7 +192,6 @@ alb:
   misconceptions: { alb-controller: rule-stands-alone, cloud-manager: object-is-enough }
 
 weights:
-  asksConfidence: true
   source: https://gateway-api.sigs.k8s.io/reference/spec/
   options: [half, quarter, percent]
   right: quarter
@@ -249,7 +242,6 @@ certificate:
   misconceptions: { pods: one-connection }
 
 wrong-port:
-  asksConfidence: true
   options: [path, port, type]
   right: port
   misconceptions: { type: always-node-port }
@@ -269,7 +261,6 @@ wrong-port:
     marks: ["503", 200 OK]
 
 header-without-sni:
-  asksConfidence: true
   options: [sni, key, pod]
   right: sni
   source: https://kubernetes.io/docs/concepts/services-networking/ingress/#tls
@@ -306,7 +297,6 @@ header-without-sni:
     marks: ['curl: \(60\)', Welcome]
 
 redirect-loop:
-  asksConfidence: true
   options: [backend, allowed, section]
   right: section
   source: https://gateway-api.sigs.k8s.io/guides/http-redirect-rewrite/

@@ -1,6 +1,5 @@
 after-init:
   kind: predict-run
-  asksConfidence: true
   options: [not-ready, ready, none]
   right: not-ready
   misconceptions: { ready: init-installs-a-network }
@@ -14,7 +13,6 @@ after-init:
 
 swap:
   kind: predict-run
-  asksConfidence: true
   options: [off, kubelet, on]
   right: on
   misconceptions: { off: swapoff-lasts }
@@ -29,7 +27,6 @@ swap:
 
 skip:
   kind: predict-run
-  asksConfidence: true
   options: [direct, refused, steps]
   right: refused
   misconceptions: { direct: versions-can-be-skipped }
@@ -42,7 +39,6 @@ skip:
 
 version-column:
   kind: predict-run
-  asksConfidence: true
   options: [old, new, unknown]
   right: old
   misconceptions: { new: kubeadm-upgrades-the-kubelet }

@@ -1,7 +1,6 @@
 why-126:
   claims: [000-94]
   asks: reason
-  asksConfidence: true
   experiment: ip-loopback
   options: [ordinary, loopback, typing-error]
   right: loopback
@@ -19,7 +18,6 @@ first-of-b:
 broadcast:
   claims: [000-102]
   asks: reason
-  asksConfidence: true
   experiment: ip-broadcast
   options: [segment, everywhere, private]
   right: segment
@@ -36,7 +34,6 @@ multicast:
 metadata:
   claims: [000-108, 000-109]
   asks: reason
-  asksConfidence: true
   experiment: ip-link-local
   options: [works-on-its-link, broken, public]
   right: works-on-its-link
@@ -64,7 +61,6 @@ hosts:
 longest-prefix:
   kind: predict-run
   claims: [000-104, 003-188]
-  asksConfidence: true
   experiment: ip-longest-prefix
   options: [default, twelve, twenty-four]
   right: twenty-four
@@ -90,7 +86,6 @@ past-the-twelve:
   kind: predict-output
   claims: [000-111]
   asks: reason
-  asksConfidence: true
   experiment: ip-172-32
   options: [public, private, shared]
   right: public
@@ -143,7 +138,6 @@ meaning-of-zero:
 fifth-node:
   kind: predict-run
   claims: [003-51]
-  asksConfidence: true
   options: [none, next, part]
   right: none
   misconceptions: { part: addresses-are-pooled }
@@ -156,7 +150,6 @@ fifth-node:
 
 freed-block:
   kind: predict-run
-  asksConfidence: true
   options: [not-ready, empty, deleted]
   right: deleted
   misconceptions: { empty: addresses-are-pooled }
@@ -192,7 +185,6 @@ service-range:
   right: own
 
 smaller-blocks:
-  asksConfidence: true
   source: https://www.rfc-editor.org/rfc/rfc4632
   options: [both, fewer, more]
   right: more

@@ -1,7 +1,6 @@
 two-namespaces:
   kind: predict-run
   claims: [001-10, 002-05]
-  asksConfidence: true
   experiment: isolation-without-policy
   options: [no, yes, same-node]
   right: yes
@@ -22,7 +21,6 @@ two-namespaces:
 ignored:
   kind: predict-run
   claims: [002-05]
-  asksConfidence: true
   experiment: isolation-ignored
   options: [nothing, refused, closed]
   right: nothing
@@ -45,7 +43,6 @@ ignored:
 two-policies:
   kind: predict-run
   claims: [002-05]
-  asksConfidence: true
   experiment: isolation-two-policies
   options: [closed, newest, open]
   right: open
@@ -107,7 +104,6 @@ no-way-out:
 plain-pod:
   kind: predict-run
   claims: [001-16]
-  asksConfidence: true
   experiment: isolation-plain-pod
   options: [refused, starts, waits]
   right: refused
@@ -131,7 +127,6 @@ selector:
 
 scheduler:
   claims: [000-81]
-  asksConfidence: true
   source: https://kubernetes.io/docs/concepts/security/multi-tenancy/
   options: [nodes, all, quotas]
   right: nodes
@@ -154,7 +149,6 @@ official:
 
 privileged-deployment:
   kind: predict-run
-  asksConfidence: true
   options: [refused, no-pods, stripped]
   right: no-pods
   misconceptions: { refused: pod-security-checks-workloads }
@@ -168,7 +162,6 @@ privileged-deployment:
     marks: [admin created, No resources found]
 
 service-port:
-  asksConfidence: true
   options: [empty, replies, port]
   right: port
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
@@ -198,7 +191,6 @@ service-port:
     marks: [timed out, open$]
 
 missing-replicas:
-  asksConfidence: true
   options: [nodes, quota, policy]
   right: quota
   misconceptions: { nodes: scheduler-isolates }
@@ -213,7 +205,6 @@ missing-replicas:
     matches: web    3/5     3            3           30s
 
 ports-for-everyone:
-  asksConfidence: true
   options: [plugin, namespaces, rules]
   right: rules
   run:

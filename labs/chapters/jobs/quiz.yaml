@@ -1,6 +1,5 @@
 deployment-that-exits:
   kind: predict-run
-  asksConfidence: true
   options: [done, replaced, again]
   right: again
   misconceptions: { done: success-is-not-restarted }
@@ -12,7 +11,6 @@ deployment-that-exits:
 
 never-and-retries:
   kind: predict-run
-  asksConfidence: true
   options: [one, two, three]
   right: three
   misconceptions: { one: never-means-no-retry }
@@ -38,7 +36,6 @@ never-and-retries:
 
 slow-cron-job:
   kind: predict-run
-  asksConfidence: true
   options: [first, several, latest]
   right: several
   misconceptions: { first: cron-waits }
@@ -50,7 +47,6 @@ slow-cron-job:
 
 second-container:
   kind: predict-run
-  asksConfidence: true
   options: [running, complete, failed]
   right: running
   misconceptions: { complete: first-container-decides }
@@ -77,7 +73,6 @@ second-container:
 
 init-that-never-ends:
   kind: predict-run
-  asksConfidence: true
   options: [beside, waits, timeout]
   right: waits
   section: init-containers
@@ -155,7 +150,6 @@ blocked-schedule:
 
 misplaced-deadline:
   kind: predict-run
-  asksConfidence: true
   options: [policy, hung, level]
   right: level
   run:
@@ -185,7 +179,6 @@ sixty-reports:
   right: sixty
 
 complete-without-backup:
-  asksConfidence: true
   options: [policy, code, level]
   right: code
   section: troubleshooting

@@ -9,7 +9,6 @@ default-mode:
 second-rule:
   kind: predict-output
   claims: [003-76]
-  asksConfidence: true
   experiment: proxy-second-rule
   options: [half, third, two-thirds]
   right: half
@@ -18,7 +17,6 @@ second-rule:
 own-address:
   kind: predict-run
   claims: [004-75, 003-90]
-  asksConfidence: true
   experiment: proxy-address
   options: [interface, eth-zero, nowhere]
   right: nowhere
@@ -42,7 +40,6 @@ localhost:
 dead-share:
   kind: number
   claims: [004-76, 003-79]
-  asksConfidence: true
   experiment: proxy-dead-share
   unit: percent
   right: 50
@@ -60,7 +57,6 @@ pod-address:
 service-field:
   kind: predict-run
   claims: [003-88]
-  asksConfidence: true
   experiment: proxy-service-field
   options: [this-service, ignored, refused]
   right: refused
@@ -69,7 +65,6 @@ service-field:
 userspace:
   kind: predict-run
   claims: [004-78]
-  asksConfidence: true
   experiment: proxy-userspace
   options: [ends, falls-back, slow]
   right: ends
@@ -85,7 +80,6 @@ without-etcd:
 
 file-only:
   claims: [003-88]
-  asksConfidence: true
   experiment: proxy-file-only
   options: [new, old, both-kinds]
   right: old

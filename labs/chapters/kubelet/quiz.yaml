@@ -1,7 +1,6 @@
 crash:
   kind: predict-run
   claims: [000-15, 004-72]
-  asksConfidence: true
   experiment: kubelet-crash
   options: [restarted, stays-down, replaced]
   right: stays-down
@@ -18,7 +17,6 @@ program:
 quiet-writes:
   kind: number
   claims: [000-16, 004-71]
-  asksConfidence: true
   experiment: kubelet-quiet-writes
   facts: { minutes: 10 }
   unit: count
@@ -31,7 +29,6 @@ quiet-writes:
 lonely-start:
   kind: predict-run
   claims: [004-69]
-  asksConfidence: true
   experiment: kubelet-lonely-start
   options: [both, none, static]
   right: static
@@ -47,7 +44,6 @@ mirror:
 
 deleted:
   claims: [004-73]
-  asksConfidence: true
   experiment: kubelet-deleted
   options: [marked, gone, refused]
   right: marked
@@ -56,7 +52,6 @@ deleted:
 started-behind-wall:
   kind: predict-run
   claims: [002-20, 004-42, 004-43]
-  asksConfidence: true
   experiment: kubelet-started-behind-wall
   options: [waits, runs, elsewhere]
   right: runs
@@ -71,7 +66,6 @@ logs-from-afar:
 
 node-deleted:
   claims: [004-68]
-  asksConfidence: true
   experiment: kubelet-node-deleted
   options: [by-itself, after-restart, never]
   right: after-restart

@@ -1,6 +1,5 @@
 base-changes:
   kind: predict-run
-  asksConfidence: true
   options: [image, neither, both]
   right: image
   misconceptions: { neither: overlay-is-a-copy }
@@ -55,7 +54,6 @@ print-an-overlay:
 
 address-in-staging:
   kind: predict-run
-  asksConfidence: true
   options: [rewritten, short, kept]
   right: kept
   misconceptions: { rewritten: namespace-rewrites-addresses }
@@ -77,7 +75,6 @@ address-in-staging:
 
 one-key:
   kind: predict-run
-  asksConfidence: true
   options: [only, merged, base]
   right: merged
   misconceptions: { only: patch-replaces-object }
@@ -100,7 +97,6 @@ one-key:
 
 one-argument:
   kind: predict-run
-  asksConfidence: true
   options: [replaced, appended, first]
   right: replaced
   misconceptions: { appended: patch-appends }

@@ -16,7 +16,6 @@ mgw:
 
 same-connection:
   claims: [000-69, 000-70]
-  asksConfidence: true
   experiment: load-balancing-same-connection
   options: ["4,7", "3,4,7", "7"]
   right: "7"
@@ -25,7 +24,6 @@ same-connection:
 
 new-client:
   claims: [000-67, 000-68]
-  asksConfidence: true
   experiment: load-balancing-new-client
   options: ["2,3,4,7", "3,4,7", "4,7"]
   right: 3,4,7
@@ -40,7 +38,6 @@ nat-reply:
 
 needs-address:
   claims: [000-67, 003-86]
-  asksConfidence: true
   experiment: load-balancing-needs-address
   options: [server, director, virtual]
   right: virtual
@@ -49,7 +46,6 @@ needs-address:
 listener:
   kind: predict-run
   claims: [000-74]
-  asksConfidence: true
   experiment: load-balancing-listener
   options: [program, rules, pod]
   right: rules
@@ -99,7 +95,6 @@ one-pod:
 no-controller:
   kind: predict-run
   claims: [000-79]
-  asksConfidence: true
   experiment: load-balancing-no-controller
   options: [works, nothing, refused]
   right: nothing
@@ -116,7 +111,6 @@ second-address:
 kept-open:
   kind: predict-run
   claims: [000-69]
-  asksConfidence: true
   options: [single, turns, random]
   right: single
   misconceptions: { turns: layer-4-balances-requests, random: layer-4-balances-requests }
@@ -132,7 +126,6 @@ kept-open:
 
 headless:
   kind: predict-run
-  asksConfidence: true
   options: [turns, fails, single]
   right: single
   misconceptions: { turns: headless-balances }
@@ -165,7 +158,6 @@ headless:
     picture: &service { view: spread, service: Service, servers: [{ name: api }] }
 
 scale-up:
-  asksConfidence: true
   source: https://kubernetes.io/blog/2018/11/07/grpc-load-balancing-on-kubernetes-without-tears/
   options: [ready, reconnect, sync]
   right: reconnect
@@ -180,7 +172,6 @@ by-path:
 
 nginx-retry:
   kind: predict-run
-  asksConfidence: true
   options: [error, refused, other]
   right: other
   misconceptions: { refused: ingress-l7/one-connection }
@@ -233,7 +224,6 @@ nginx-stale:
 
 haproxy-check:
   kind: predict-run
-  asksConfidence: true
   options: [removes, keeps, retries]
   right: keeps
   run:
@@ -274,7 +264,6 @@ least-connections:
     picture: { view: spread, proxy: least_conn, servers: [{ name: fast }, { name: slow }], only: least }
 
 many-clients:
-  asksConfidence: true
   options: [ten, two, five]
   right: two
   misconceptions: { ten: layer-4-balances-requests }
@@ -293,7 +282,6 @@ many-clients:
     picture: *service
 
 idle-replicas:
-  asksConfidence: true
   options: [keep-alive, layer, selector]
   right: selector
   section: troubleshooting
@@ -312,7 +300,6 @@ idle-replicas:
     picture: *service
 
 headless-port:
-  asksConfidence: true
   options: [port, name, proxy]
   right: port
   section: choose-the-pods-directly
@@ -324,14 +311,12 @@ headless-port:
     picture: { view: journey, packet: TCP }
 
 pooled-proxy:
-  asksConfidence: true
   options: [even, single, clients]
   right: single
   misconceptions: { even: layer-4-balances-requests }
   source: https://kubernetes.io/blog/2018/11/07/grpc-load-balancing-on-kubernetes-without-tears/
 
 proxy-at-layer-four:
-  asksConfidence: true
   options: [algorithm, addresses, layer]
   right: layer
   run:

@@ -1,6 +1,5 @@
 wrong-gateway:
   kind: predict-run
-  asksConfidence: true
   options: [fails, faster, restored]
   right: fails
   misconceptions: { faster: load-balancing/answers-go-straight, restored: router-undoes-nat }
@@ -17,7 +16,6 @@ wrong-gateway:
 
 vip-on-loopback:
   kind: predict-run
-  asksConfidence: true
   options: [director, nobody, both]
   right: both
   misconceptions: { director: loopback-is-hidden }
@@ -33,7 +31,6 @@ vip-on-loopback:
     matches: "Received 2 resp"
 
 other-subnet:
-  asksConfidence: true
   source: https://manpages.debian.org/bookworm/ipvsadm/ipvsadm.8.en.html
   options: [nat, tunnel, direct]
   right: tunnel

@@ -1,6 +1,5 @@
 cordon:
   kind: predict-run
-  asksConfidence: true
   options: [same, moved, pending]
   right: same
   misconceptions: { moved: cordon-evicts }
@@ -18,7 +17,6 @@ cordon:
 
 come-back:
   kind: predict-run
-  asksConfidence: true
   options: [one, both, none]
   right: none
   misconceptions: { one: pods-move-back, both: pods-move-back }
@@ -33,7 +31,6 @@ come-back:
 
 delete:
   kind: predict-run
-  asksConfidence: true
   options: [refused, deleted, waits]
   right: deleted
   misconceptions: { refused: budget-stops-everything }
@@ -51,7 +48,6 @@ delete:
 
 single:
   kind: predict-run
-  asksConfidence: true
   options: [hangs, surges, evicts]
   right: hangs
   misconceptions: { surges: drain-starts-replacements-first }
@@ -67,7 +63,6 @@ single:
 
 force:
   kind: predict-run
-  asksConfidence: true
   options: [moved, stays, gone]
   right: gone
   section: cordon-drain-uncordon
@@ -127,7 +122,6 @@ unprotected:
   right: selector
 
 budget-already-spent:
-  asksConfidence: true
   options: [spent, strict, force]
   right: spent
   section: when-a-drain-hangs
@@ -146,7 +140,6 @@ budget-already-spent:
     marks: [N/A +1 +0, N/A +1 +1]
 
 spread-blocks-replacement:
-  asksConfidence: true
   options: [one, empty, old]
   right: empty
   section: spread-the-replicas

@@ -1,6 +1,5 @@
 counter-after-restart:
   kind: predict-run
-  asksConfidence: true
   options: [negative, steady, spike]
   right: steady
   misconceptions: { negative: restart-breaks-rate }
@@ -26,7 +25,6 @@ counter-after-restart:
 
 no-errors-yet:
   kind: predict-run
-  asksConfidence: true
   options: [zero, nothing, nan]
   right: nothing
   misconceptions: { zero: missing-means-zero }
@@ -41,7 +39,6 @@ no-errors-yet:
 
 no-endpoints:
   kind: predict-run
-  asksConfidence: true
   options: [errors, traffic, up]
   right: traffic
   misconceptions: { errors: pods-see-every-failure }
@@ -102,7 +99,6 @@ read-the-buckets:
 
 a-few-slow-requests:
   kind: predict-run
-  asksConfidence: true
   options: [fast, average, slow]
   right: fast
   misconceptions: { slow: p95-is-the-slowest }
@@ -141,7 +137,6 @@ pending-again:
 
 short-failure:
   kind: predict-run
-  asksConfidence: true
   options: [pending, during, after]
   right: after
   misconceptions: { pending: for-ignores-short-failures }

@@ -1,6 +1,5 @@
 far-node:
   claims: [003-20, 000-92]
-  asksConfidence: true
   experiment: network-model-far-node
   options: [every, own, none]
   right: own
@@ -38,7 +37,6 @@ typo:
 
 policy:
   claims: [000-84, 003-19]
-  asksConfidence: true
   experiment: network-model-policy
   options: [answered, broken, closed]
   right: closed
@@ -47,7 +45,6 @@ policy:
 routers:
   kind: number
   claims: [000-84]
-  asksConfidence: true
   experiment: network-model-routers
   unit: count
   right: 1
@@ -64,7 +61,6 @@ same-port:
 masqueraded:
   kind: predict-run
   claims: [003-19, 003-21]
-  asksConfidence: true
   experiment: network-model-masqueraded
   options: [silent, answered, refused]
   right: answered

@@ -1,7 +1,6 @@
 unit:
   kind: predict-run
   claims: [000-07, 003-15]
-  asksConfidence: true
   experiment: goal-one-node
   options: [two, one, chosen]
   right: one
@@ -10,7 +9,6 @@ unit:
 docker:
   kind: predict-output
   claims: [001-05]
-  asksConfidence: true
   experiment: goal-runtime
   options: [docker, runc, containerd]
   right: containerd
@@ -18,7 +16,6 @@ docker:
 
 who-replaces:
   claims: [001-13, 000-02]
-  asksConfidence: true
   experiment: goal-who-replaces
   options: [controller, kubelet, scheduler]
   right: controller
@@ -42,7 +39,6 @@ heal-or-scale:
 dead-node:
   kind: predict-run
   claims: [001-13]
-  asksConfidence: true
   experiment: goal-dead-node
   options: [at-once, minutes, under-a-minute]
   right: under-a-minute
@@ -51,7 +47,6 @@ dead-node:
 hang:
   kind: predict-run
   claims: [001-13]
-  asksConfidence: true
   experiment: goal-hang
   options: [repaired, unnoticed, removed]
   right: unnoticed
@@ -67,7 +62,6 @@ open-traffic:
 slow-pod:
   kind: predict-run
   claims: [001-12]
-  asksConfidence: true
   experiment: goal-slow-pod
   options: [fewer, none, half]
   right: half

@@ -1,7 +1,6 @@
 when-the-ip:
   kind: predict-run
   claims: [002-14]
-  asksConfidence: true
   experiment: creation-ip-first
   options: [containers, sandbox, binding]
   right: sandbox
@@ -9,7 +8,6 @@ when-the-ip:
 
 who-tells:
   claims: [002-19, 002-20]
-  asksConfidence: true
   experiment: creation-who-tells
   options: [own-watch, scheduler, controller-manager]
   right: own-watch
@@ -18,7 +16,6 @@ who-tells:
 no-port:
   kind: predict-run
   claims: [002-09]
-  asksConfidence: true
   experiment: creation-no-port
   options: [closed, only-inside, reachable]
   right: reachable
@@ -41,7 +38,6 @@ init-order:
 
 fourth-restart:
   claims: [002-16]
-  asksConfidence: true
   experiment: creation-fourth-restart
   options: [none, twenty, forty]
   right: forty
@@ -50,7 +46,6 @@ fourth-restart:
 first-runs-alone:
   kind: predict-run
   claims: [002-15]
-  asksConfidence: true
   experiment: creation-first-runs-alone
   options: [runs-unseen, runs-shown, none-runs]
   right: runs-unseen
@@ -75,7 +70,6 @@ bad-tag:
 cut-watch:
   kind: predict-run
   claims: [002-20]
-  asksConfidence: true
   experiment: creation-cut-watch
   options: [bound-only, runs, other-node]
   right: bound-only

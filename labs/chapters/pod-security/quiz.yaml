@@ -40,7 +40,6 @@ enforce-a-level:
 
 already-running:
   kind: predict-run
-  asksConfidence: true
   options: [evicted, refused, stays]
   right: stays
   misconceptions: { evicted: level-evicts }
@@ -53,7 +52,6 @@ already-running:
 
 only-a-warning:
   kind: predict-run
-  asksConfidence: true
   options: [warned, rejected, silent]
   right: warned
   misconceptions: { rejected: strictest-label-wins }
@@ -68,7 +66,6 @@ only-a-warning:
 
 image-user:
   kind: predict-run
-  asksConfidence: true
   options: [runs, rejected, stuck]
   right: rejected
   misconceptions: { runs: admission-reads-images }

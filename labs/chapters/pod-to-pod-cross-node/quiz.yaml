@@ -1,7 +1,6 @@
 without-tunnel:
   kind: predict-run
   claims: [003-49, 003-50]
-  asksConfidence: true
   experiment: cross-node-without-tunnel
   options: [silent, answered, translated]
   right: answered
@@ -9,7 +8,6 @@ without-tunnel:
 
 asks:
   claims: [003-54]
-  asksConfidence: true
   experiment: cross-node-asks
   options: [pod, both, gateway]
   right: gateway
@@ -25,7 +23,6 @@ frame:
 source:
   kind: predict-run
   claims: [000-84, 003-68]
-  asksConfidence: true
   experiment: cross-node-source
   options: [node, pod, bridge]
   right: pod
@@ -42,7 +39,6 @@ ttl:
 missing-route:
   kind: predict-run
   claims: [003-55, 003-57]
-  asksConfidence: true
   experiment: cross-node-missing-route
   options: [everybody, nobody, between]
   right: between
@@ -101,7 +97,6 @@ smaller-network:
   right: less
 
 tunnel-port:
-  asksConfidence: true
   claims: [003-50]
   source: https://www.rfc-editor.org/rfc/rfc7348
   options: [both, ping, neither]

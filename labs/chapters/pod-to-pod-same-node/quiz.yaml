@@ -8,7 +8,6 @@ path:
 
 who-answers:
   claims: [003-43, 003-47]
-  asksConfidence: true
   experiment: same-node-who-answers
   options: [bridge, pod, node]
   right: pod
@@ -16,7 +15,6 @@ who-answers:
 
 learned:
   claims: [003-41, 003-184]
-  asksConfidence: true
   experiment: same-node-learned
   options: [receiver, both, sender]
   right: sender
@@ -25,7 +23,6 @@ learned:
 new-card:
   kind: number
   claims: [003-45]
-  asksConfidence: true
   experiment: same-node-new-card
   unit: count
   right: 2
@@ -41,7 +38,6 @@ second-ping:
 
 same-side:
   claims: [003-42]
-  asksConfidence: true
   experiment: same-node-same-side
   options: [filtered, forwarded, flooded]
   right: filtered
@@ -66,7 +62,6 @@ single:
 one-end-down:
   kind: predict-run
   claims: [003-37, 003-182]
-  asksConfidence: true
   experiment: same-node-one-end-down
   options: [answered, one-way, silent]
   right: silent
@@ -75,7 +70,6 @@ one-end-down:
 no-address:
   kind: predict-run
   claims: [003-40]
-  asksConfidence: true
   experiment: same-node-no-address
   options: [silent, answered, refused]
   right: answered

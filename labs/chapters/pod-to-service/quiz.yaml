@@ -1,7 +1,6 @@
 arp:
   kind: predict-run
   claims: [003-94, 003-191]
-  asksConfidence: true
   experiment: service-asked-by-arp
   options: [service, gateway, pod]
   right: gateway
@@ -17,7 +16,6 @@ log:
 
 answer:
   claims: [003-83, 003-101]
-  asksConfidence: true
   experiment: service-judged
   options: [rule, pod, entry]
   right: entry
@@ -34,7 +32,6 @@ memory:
 one-connection:
   kind: predict-run
   claims: [003-97, 001-12]
-  asksConfidence: true
   experiment: service-kept
   options: [spread, one-pod, idle]
   right: one-pod
@@ -51,7 +48,6 @@ six-connections:
 no-pods:
   kind: predict-run
   claims: [003-72]
-  asksConfidence: true
   experiment: service-empty
   options: [silence, unknown, refused]
   right: refused
@@ -60,7 +56,6 @@ no-pods:
 hung:
   kind: predict-run
   claims: [003-75]
-  asksConfidence: true
   experiment: service-hung
   options: [still, removed, restarted]
   right: still
@@ -69,7 +64,6 @@ hung:
 last-ending:
   kind: predict-run
   claims: [002-31]
-  asksConfidence: true
   experiment: service-terminating
   options: [refused, still-sent, waits]
   right: still-sent

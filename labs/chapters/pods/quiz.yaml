@@ -9,7 +9,6 @@ special-container:
 processes:
   kind: predict-run
   claims: [000-44]
-  asksConfidence: true
   experiment: pods-processes
   options: [all, node, own]
   right: own
@@ -41,7 +40,6 @@ pid-one:
 
 volume:
   claims: [000-48, 001-77]
-  asksConfidence: true
   experiment: pods-volume
   options: [yes, no, read-only]
   right: no
@@ -49,7 +47,6 @@ volume:
 
 bare-deleted:
   claims: [000-49]
-  asksConfidence: true
   experiment: pods-bare-deleted
   options: [nobody, somebody, kubelet]
   right: nobody
@@ -58,7 +55,6 @@ bare-deleted:
 exit-zero:
   kind: predict-run
   claims: [000-50]
-  asksConfidence: true
   experiment: pods-exit-zero
   options: [succeeded, removed, restarted]
   right: restarted
@@ -113,7 +109,6 @@ scaled:
 dead-node:
   kind: predict-run
   claims: [000-38, 000-49]
-  asksConfidence: true
   experiment: pods-dead-node
   options: [moved, new-pod, nothing]
   right: new-pod
@@ -149,7 +144,6 @@ crash-ip:
 port-taken:
   kind: predict-run
   claims: [000-42, 000-45]
-  asksConfidence: true
   experiment: pods-port-taken
   options: [both, none, one]
   right: one
@@ -210,7 +204,6 @@ who-shares:
 
 shared-memory:
   claims: [000-46]
-  asksConfidence: true
   source: https://kubernetes.io/docs/concepts/workloads/pods/
   options: [pod, node, creator]
   right: pod

@@ -1,7 +1,6 @@
 startup-how-often:
   kind: predict-run
   claims: [002-56, 002-58]
-  asksConfidence: true
   experiment: startup-how-often
   options: [once, until-success, for-ever]
   right: until-success
@@ -32,7 +31,6 @@ startup-how-often:
 readiness-for-an-hour:
   kind: number
   claims: [002-53, 002-54]
-  asksConfidence: true
   experiment: readiness-for-an-hour
   unit: count
   right: 0
@@ -64,7 +62,6 @@ mechanisms:
 
 no-probes:
   claims: [002-53]
-  asksConfidence: true
   experiment: no-probes
   options: [never, port-open, running]
   right: running
@@ -135,7 +132,6 @@ effects:
 never-policy:
   kind: predict-run
   claims: [002-51, 002-57]
-  asksConfidence: true
   experiment: never-policy
   options: [restarted, failed, ignored]
   right: failed
@@ -162,7 +158,6 @@ never-policy:
 detection:
   kind: number
   claims: [002-51]
-  asksConfidence: true
   experiment: detection
   facts: { delay: 30, period: 5, timeout: 2, failures: 3, starts: "5, 10 and 15" }
   unit: s
@@ -240,7 +235,6 @@ redirect:
 tcp-on-a-hung-app:
   kind: predict-run
   claims: [002-50, 002-52]
-  asksConfidence: true
   experiment: tcp-on-a-hung-app
   options: [blind, restarts, unready]
   right: blind
@@ -272,7 +266,6 @@ budget-field:
 
 pod-ip:
   claims: [002-54]
-  asksConfidence: true
   experiment: pod-ip
   options: [blocked, answered, rerouted]
   right: answered
@@ -281,7 +274,6 @@ pod-ip:
 database-down:
   kind: predict-run
   claims: [002-48, 002-50]
-  asksConfidence: true
   experiment: database-down
   options: [only-errors, heals, all-restart]
   right: all-restart
@@ -322,7 +314,6 @@ same-pod:
 
 ready-is-not-healthy:
   claims: [003-75]
-  asksConfidence: true
   experiment: ready-is-not-healthy
   options: [a-third-fail, none-fail, all-fail]
   right: a-third-fail
@@ -380,7 +371,6 @@ readiness-does-not-shield:
     picture: { view: lifelines }
 
 short-budget:
-  asksConfidence: true
   options: [liveness, timeout, budget]
   right: budget
   run:

@@ -1,6 +1,5 @@
 create-twice:
   kind: predict-run
-  asksConfidence: true
   options: [fails, same, second]
   right: fails
   misconceptions: { same: create-is-idempotent }
@@ -18,7 +17,6 @@ create-twice:
     matches: ^409$
 read-outside-the-loop:
   kind: predict-run
-  asksConfidence: true
   options: [second, none, last]
   right: none
   misconceptions: { second: conflicts-pass }
@@ -41,7 +39,6 @@ read-outside-the-loop:
     matches: ^10$
 two-patches:
   kind: predict-run
-  asksConfidence: true
   options: [later, conflict, both]
   right: both
   misconceptions: { later: patch-replaces }
@@ -60,7 +57,6 @@ two-patches:
     matches: ^12$
 status-on-the-main-path:
   kind: predict-run
-  asksConfidence: true
   options: [ignored, stored, refused]
   right: ignored
   misconceptions: { stored: status-is-a-field }
@@ -78,7 +74,6 @@ status-on-the-main-path:
     matches: ^0$
 
 patch-a-counter:
-  asksConfidence: true
   options:
     - three
     - lost
@@ -87,7 +82,6 @@ patch-a-counter:
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/#patch-and-apply
 
 one-watch:
-  asksConfidence: true
   options:
     - once
     - change

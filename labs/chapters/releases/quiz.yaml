@@ -1,6 +1,5 @@
 ready-but-broken:
   kind: predict-run
-  asksConfidence: true
   options: [finishes, stalls, undoes]
   right: finishes
   misconceptions: { stalls: rollout-sees-errors }
@@ -34,7 +33,6 @@ ready-but-broken:
 
 empty-green:
   kind: predict-run
-  asksConfidence: true
   options: [blue, queued, nowhere]
   right: nowhere
   misconceptions: { blue: service-waits-for-green }
@@ -63,7 +61,6 @@ empty-green:
 
 share:
   kind: predict-run
-  asksConfidence: true
   options: [half, quarter, third]
   right: quarter
   misconceptions: { half: service-splits-by-deployment }
@@ -107,7 +104,6 @@ share:
 
 removed-version:
   kind: predict-run
-  asksConfidence: true
   options: [error, converted, warning]
   right: error
   misconceptions: { converted: removed-versions-are-converted }
@@ -148,7 +144,6 @@ shared-data:
   right: broken
 
 early-green:
-  asksConfidence: true
   options: [newest, both, rollout]
   right: both
   section: blue-green
@@ -170,7 +165,6 @@ early-green:
 
 reapplied:
   kind: predict-run
-  asksConfidence: true
   options: [nothing, conflict, blue]
   right: blue
   misconceptions: { nothing: unchanged-file-changes-nothing }
@@ -190,13 +184,11 @@ reapplied:
       requests: [{ service: shop }]
 
 missing-weight:
-  asksConfidence: true
   options: [most, invalid, first]
   right: most
   source: https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/
 
 testers-miss-the-canary:
-  asksConfidence: true
   options: [order, path, weight]
   right: path
   section: by-weighted-routes

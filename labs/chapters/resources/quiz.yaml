@@ -1,7 +1,6 @@
 # cspell:ignore oomkilled
 idle-but-full:
   kind: predict-run
-  asksConfidence: true
   options: [runs, pending, evicts]
   right: pending
   misconceptions: { runs: scheduler-measures-use }
@@ -50,7 +49,6 @@ idle-but-full:
 
 above-the-request:
   kind: predict-run
-  asksConfidence: true
   options: [runs, killed, moved]
   right: runs
   misconceptions: { killed: request-is-a-ceiling }
@@ -77,7 +75,6 @@ above-the-request:
 
 above-the-cpu-limit:
   kind: predict-run
-  asksConfidence: true
   options: [killed, evicted, slowed]
   right: slowed
   misconceptions: { killed: cpu-limit-kills }
@@ -103,7 +100,6 @@ above-the-cpu-limit:
 
 who-goes-first:
   kind: predict-run
-  asksConfidence: true
   options: [a, b, both]
   right: b
   misconceptions: { a: qos-decides-eviction }
@@ -146,7 +142,6 @@ who-goes-first:
 
 only-limits:
   kind: predict-run
-  asksConfidence: true
   options: [guaranteed, burstable, best]
   right: guaranteed
   run:
@@ -259,7 +254,6 @@ heap-fills-the-limit:
   right: limit
 
 evicted-below-limit:
-  asksConfidence: true
   options: [limit, request, class]
   right: request
   run:

@@ -1,7 +1,6 @@
 label-wakes:
   kind: predict-run
   claims: [001-47]
-  asksConfidence: true
   experiment: scheduler-label-wakes
   options: [next-round, at-once, never]
   right: at-once
@@ -10,7 +9,6 @@ label-wakes:
 better-node:
   kind: predict-run
   claims: [001-58, 001-59]
-  asksConfidence: true
   experiment: scheduler-better-node
   options: [stays, moves, restarted]
   right: stays
@@ -19,7 +17,6 @@ better-node:
 tie:
   kind: predict-run
   claims: [001-55, 001-56]
-  asksConfidence: true
   experiment: scheduler-tie-draws
   options: [first-name, least-load, random]
   right: random
@@ -43,7 +40,6 @@ configured:
 tries-in-silence:
   kind: number
   claims: [001-47]
-  asksConfidence: true
   experiment: scheduler-tries-in-silence
   unit: count
   right: 1
@@ -52,7 +48,6 @@ tries-in-silence:
 hungry-node:
   kind: predict-run
   claims: [001-54, 004-45]
-  asksConfidence: true
   experiment: scheduler-use-is-not-seen
   options: [frugal, hungry, either]
   right: either
@@ -83,7 +78,6 @@ scored-nodes:
 
 preference-closed:
   claims: [001-50, 004-52]
-  asksConfidence: true
   experiment: scheduler-preference-closed
   options: [elsewhere, waits, forced]
   right: elsewhere
@@ -99,7 +93,6 @@ heals-without:
 
 replaced:
   claims: [001-59]
-  asksConfidence: true
   experiment: scheduler-replaced
   options: [moved, new-pod, same-again]
   right: new-pod
@@ -124,7 +117,6 @@ filter-or-score:
 
 two-big-containers:
   claims: [000-07, 001-74, 002-12]
-  asksConfidence: true
   experiment: scheduler-one-pod-one-node
   options: [split, placed, pending]
   right: pending
@@ -159,7 +151,6 @@ tolerates-all:
 cut-off:
   kind: predict-run
   claims: [002-19, 004-41, 004-42]
-  asksConfidence: true
   experiment: scheduler-cut-off
   options: [pending, runs, late]
   right: runs

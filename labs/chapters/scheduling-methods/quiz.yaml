@@ -1,7 +1,6 @@
 dynamic:
   kind: predict-run
   claims: [002-69]
-  asksConfidence: true
   experiment: scheduling-methods-dynamic
   options: [moves, stays, new-pods]
   right: stays
@@ -10,7 +9,6 @@ dynamic:
 foreign-guest:
   kind: predict-run
   claims: [002-70, 002-71]
-  asksConfidence: true
   experiment: scheduling-methods-foreign-guest
   options: [labelled, other, waits]
   right: labelled
@@ -52,7 +50,6 @@ tolerant-guest:
 label-lost:
   kind: predict-run
   claims: [002-73, 002-82]
-  asksConfidence: true
   experiment: scheduling-methods-label-lost
   options: [moves, evicted, stays]
   right: stays
@@ -96,7 +93,6 @@ resize-waits:
 
 descheduler-places:
   claims: [002-69, 002-82]
-  asksConfidence: true
   experiment: scheduling-methods-descheduler-places
   options: [sleeping, nowhere, busy]
   right: busy
@@ -105,7 +101,6 @@ descheduler-places:
 same-priority:
   kind: predict-run
   claims: [002-76]
-  asksConfidence: true
   experiment: scheduling-methods-same-priority
   options: [waits, evicts, shares]
   right: waits
@@ -132,7 +127,6 @@ victims:
 closed-zone:
   kind: number
   claims: [002-76]
-  asksConfidence: true
   experiment: scheduling-methods-closed-zone
   facts: { skew: 1, right: 1 }
   unit: count
@@ -201,7 +195,6 @@ who-isolates:
 apart:
   kind: predict-run
   claims: [000-81, 002-71]
-  asksConfidence: true
   experiment: scheduling-methods-apart
   options: [cut-off, same-node-only, reached]
   right: reached

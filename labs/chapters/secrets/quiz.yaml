@@ -1,6 +1,5 @@
 list-without-get:
   kind: predict-run
-  asksConfidence: true
   options: [refused, names, values]
   right: values
   misconceptions: { names: list-shows-only-names }
@@ -13,7 +12,6 @@ list-without-get:
     matches: "password: bWFybWFsYWRl"
 pod-without-permission:
   kind: predict-run
-  asksConfidence: true
   options: [refused, stuck, runs]
   right: runs
   misconceptions: { refused: pods-need-their-authors-permission, stuck: pods-need-their-authors-permission }
@@ -30,7 +28,6 @@ pod-without-permission:
       - kubectl exec reader -- printenv password
     matches: marmalade
 old-annotation:
-  asksConfidence: true
   kind: predict-run
   options: [old, new, gone]
   right: old
@@ -43,7 +40,6 @@ old-annotation:
     matches: marmalade
 after-the-flag:
   kind: predict-run
-  asksConfidence: true
   options: [plain, encrypted, unreadable]
   right: plain
   misconceptions: { encrypted: encryption-covers-existing-secrets }

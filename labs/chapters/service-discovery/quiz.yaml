@@ -8,7 +8,6 @@ four:
 empty-namespace:
   kind: predict-run
   claims: [000-28]
-  asksConfidence: true
   experiment: discovery-empty-namespace
   options: [more, only-kubernetes, none]
   right: only-kubernetes
@@ -17,7 +16,6 @@ empty-namespace:
 port-variable:
   kind: predict-output
   claims: [000-34]
-  asksConfidence: true
   experiment: discovery-port-variable
   options: [number, nothing, url]
   right: url
@@ -33,7 +31,6 @@ udp-service:
 late-service:
   kind: predict-run
   claims: [000-29]
-  asksConfidence: true
   experiment: discovery-late-variable
   options: [there, missing, empty]
   right: missing
@@ -49,7 +46,6 @@ after-restart:
 links-off:
   kind: predict-run
   claims: [000-28]
-  asksConfidence: true
   experiment: discovery-links-off-by-name
   options: [found, missing, by-address]
   right: found
@@ -58,7 +54,6 @@ links-off:
 without-names:
   kind: predict-run
   claims: [000-33]
-  asksConfidence: true
   experiment: discovery-without-names
   options: [neither, by-address, both]
   right: by-address
@@ -82,7 +77,6 @@ who-answers:
 open-connection:
   kind: predict-run
   claims: [000-33]
-  asksConfidence: true
   experiment: discovery-open-connection
   options: [goes-on, breaks, other-pod]
   right: goes-on

@@ -1,6 +1,5 @@
 pods-replaced:
   kind: predict-run
-  asksConfidence: true
   options: [changes, stays, lost]
   right: stays
   misconceptions: { changes: address-follows-the-pods }
@@ -59,7 +58,6 @@ which-port:
 
 no-target-port:
   kind: predict-run
-  asksConfidence: true
   options: [detected, rejected, refused]
   right: refused
   misconceptions: { detected: target-port-is-detected }
@@ -92,7 +90,6 @@ no-target-port:
 
 selector-typo:
   kind: predict-run
-  asksConfidence: true
   options: [empty, name, rejected]
   right: empty
   misconceptions: { name: service-finds-deployment-by-name }
@@ -118,7 +115,6 @@ selector-typo:
 
 other-namespace:
   kind: predict-run
-  asksConfidence: true
   options: [short, qualified, impossible]
   right: qualified
   misconceptions: { impossible: namespaces-block-traffic }
@@ -173,7 +169,6 @@ other-namespace:
 
 no-cloud:
   kind: predict-run
-  asksConfidence: true
   options: [rejected, node, pending]
   right: pending
   misconceptions: { node: load-balancer-is-built-in }
@@ -244,7 +239,6 @@ read-the-labels:
   right: missing
 
 node-port-inside:
-  asksConfidence: true
   options: [type, port, target]
   right: port
   section: reach-a-service-from-outside

@@ -1,7 +1,6 @@
 data-after-deletion:
   kind: predict-run
   claims: [001-66, 001-67]
-  asksConfidence: true
   experiment: stateful-data-after-deletion
   options: [there, empty, refused]
   right: there
@@ -47,7 +46,6 @@ data-after-deletion:
 empty-dir:
   kind: predict-run
   claims: [001-66]
-  asksConfidence: true
   experiment: stateful-empty-dir-after-deletion
   options: [there, same-node, empty]
   right: empty
@@ -70,7 +68,6 @@ alias:
 
 alias-of-an-address:
   claims: [001-71]
-  asksConfidence: true
   experiment: stateful-alias-of-an-address
   options: [nothing, address, proxy]
   right: nothing
@@ -79,7 +76,6 @@ alias-of-an-address:
 two-lists:
   kind: number
   claims: [001-71]
-  asksConfidence: true
   experiment: stateful-addresses-behind
   facts: { listed: 1, pods: 2, right: 3 }
   unit: count
@@ -123,7 +119,6 @@ members:
 
 new-address:
   claims: [004-60]
-  asksConfidence: true
   experiment: stateful-new-address
   options: [address, name, neither]
   right: name
@@ -142,7 +137,6 @@ new-address:
 
 force:
   claims: [001-66]
-  asksConfidence: true
   experiment: stateful-program-after-force
   options: [ends, runs-on, restarted]
   right: runs-on
@@ -256,7 +250,6 @@ broken-update:
     marks: [db-3 +1/1, db-4 +0/1]
 
 members-without-names:
-  asksConfidence: true
   options: [headless, link, selector]
   right: link
   run:

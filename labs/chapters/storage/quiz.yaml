@@ -1,6 +1,5 @@
 two-pods-one-node:
   kind: predict-run
-  asksConfidence: true
   options: [blocked, both, read]
   right: both
   misconceptions: { blocked: once-means-one-pod }
@@ -44,7 +43,6 @@ two-pods-one-node:
 
 same-name-again:
   kind: predict-run
-  asksConfidence: true
   options: [fresh, old, none]
   right: fresh
   misconceptions: { old: retained-volume-returns }
@@ -70,7 +68,6 @@ same-name-again:
 
 class-changed-later:
   kind: predict-run
-  asksConfidence: true
   options: [kept, available, deleted]
   right: deleted
   misconceptions: { kept: class-governs-old-volumes }
@@ -91,7 +88,6 @@ class-changed-later:
 
 shrink:
   kind: predict-run
-  asksConfidence: true
   options: [shrinks, rejected, replaced]
   right: rejected
   misconceptions: { shrinks: resize-goes-both-ways }
@@ -109,7 +105,6 @@ shrink:
 
 claim-in-use:
   kind: predict-run
-  asksConfidence: true
   options: [lost, error, waits]
   right: waits
   section: when-the-claim-is-deleted
@@ -169,7 +164,6 @@ read-the-owner:
   right: group
 
 rollout-waits-for-claim:
-  asksConfidence: true
   options: [order, bound, volume]
   right: order
   section: who-can-use-it-at-the-same-time

@@ -17,7 +17,6 @@ default-grace:
 new-requests:
   kind: predict-run
   claims: [002-25, 002-31]
-  asksConfidence: true
   experiment: termination-new-requests
   options: [removed-first, until-proxies, connections-move]
   right: until-proxies
@@ -48,7 +47,6 @@ new-requests:
 time-left:
   kind: number
   claims: [002-26, 002-30]
-  asksConfidence: true
   experiment: termination-time-left
   facts: { hook: 20, grace: 30, left: 10 }
   unit: s
@@ -91,7 +89,6 @@ time-left:
 forced-process:
   kind: predict-run
   claims: [002-36]
-  asksConfidence: true
   experiment: termination-forced-process
   options: [may-run-on, gone, waits]
   right: may-run-on
@@ -136,7 +133,6 @@ empty-dir:
 phase:
   kind: predict-output
   claims: [002-32]
-  asksConfidence: true
   experiment: termination-phase
   options: [running, terminating, unknown]
   right: running
@@ -191,7 +187,6 @@ order:
 sidecars:
   kind: order
   claims: [002-28]
-  asksConfidence: true
   experiment: termination-sidecars
   steps: [proxy, logger, app]
   before: [[app, logger], [logger, proxy]]
@@ -239,7 +234,6 @@ killed-code:
 only-terminating:
   kind: predict-run
   claims: [002-31]
-  asksConfidence: true
   experiment: termination-only-terminating
   options: [refused, waits, answered]
   right: answered
@@ -272,7 +266,6 @@ shortened:
 
 shell-first:
   claims: [002-29]
-  asksConfidence: true
   experiment: termination-shell-first
   options: [drains, nothing, ends]
   right: nothing
@@ -327,7 +320,6 @@ pause-too-long:
   right: grace
 
 helper-gone:
-  asksConfidence: true
   options: [together, order, network]
   right: together
   section: what-survives
@@ -478,7 +470,6 @@ one-slow-deletion:
 kept-connection:
   kind: predict-run
   section: kept-connections
-  asksConfidence: true
   options: [at-exit, none, at-rules]
   right: at-exit
   misconceptions: { none: rollout-loses-nothing }

@@ -18,8 +18,9 @@ import { labNamed } from "../input/lab-named.ts";
 import { isLevelOf, levelsNamed } from "../input/series-named.ts";
 import { translation } from "../language.ts";
 import type { LabHandout } from "../lock/handout.ts";
-import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
+import { labHash } from "../lock/lab-hash.ts";
 import { quizHash, shortHash } from "../lock/quiz-hash.ts";
+import { isEarlierHashOf } from "../lock/upgrade-pins.ts";
 import { stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
 import { assignmentText } from "../text.ts";
 
@@ -80,7 +81,7 @@ export function isNamedBy(id: string, name: string): boolean {
 
 /** Whether a hash from a lock file names the exercise as it is graded today. */
 export function matchesPin(exercise: Exercise, hash: unknown): boolean {
-  return hash === exercise.hash || ("lab" in exercise && isPinnedBy(exercise.lab, hash));
+  return hash === exercise.hash || isEarlierHashOf(exercise, hash);
 }
 
 function describe(id: string): Exercise | undefined {

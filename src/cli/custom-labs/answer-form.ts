@@ -72,7 +72,7 @@ function isField(field: unknown): boolean {
 }
 
 function itemOf({ id, kind, letters = 0, lines = 0, unit = "number" }: Field): Item {
-  const frame = { id, claims: [], asks: "reason", asksConfidence: false, key: { from: "source", url: "" } } as const;
+  const frame = { id, claims: [], asks: "reason", key: { from: "source", url: "" } } as const;
   const numbered = (length: number): readonly string[] => Array.from({ length }, (_, index) => String(index));
   if (kind === "command" || kind === "fix") return { ...frame, kind };
   if (kind === "number") return { ...frame, kind, unit, right: Number.NaN, tolerance: 0, beliefs: [] };

@@ -1,6 +1,6 @@
 // A handout is what one version of a lab or a quiz gave to learners and asked of them.
 import { isDeepStrictEqual } from "node:util";
-import type { Item, Lab, LabFile, Quiz, Submission } from "@workbook/labs";
+import { answerFormOf, type Item, type Lab, type LabFile, type Quiz, type Submission } from "@workbook/labs";
 
 export interface LabHandout {
   readonly version: number;
@@ -38,13 +38,7 @@ export function quizAsHandedOut(quiz: Quiz, { items }: QuizHandout): Quiz {
 }
 
 function isSameQuestion(item: Item, other: Item): boolean {
-  return item.id === other.id && isDeepStrictEqual([item.facts, answerForm(item)], [other.facts, answerForm(other)]);
-}
-
-/** What gives a written answer its meaning. The letters in `answers.yaml` depend on the set of options. */
-function answerForm(item: Item): readonly unknown[] {
-  if ("options" in item) return [item.kind === "multiple", item.options.map(({ id }) => id).toSorted()];
-  if (item.kind === "order") return [item.kind, item.steps.toSorted()];
-  if (item.kind === "match") return [item.kind, item.left, item.right.toSorted()];
-  return item.kind === "number" ? [item.kind, item.unit] : [item.kind];
+  return (
+    item.id === other.id && isDeepStrictEqual([item.facts, answerFormOf(item)], [other.facts, answerFormOf(other)])
+  );
 }

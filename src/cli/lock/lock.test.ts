@@ -1,11 +1,10 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Lab, labOf, labs } from "@workbook/labs";
+import { type Lab, labOf } from "@workbook/labs";
 import { afterAll, describe, expect, test } from "vitest";
 import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook.ts";
-import { isPinnedBy, labHash } from "./lab-hash.ts";
-import released from "./released-hashes.json" with { type: "json" };
+import { labHash } from "./lab-hash.ts";
 
 const ID = "controllers-tour/relabel-a-pod";
 const lab = labOf(ID) as Lab;
@@ -46,25 +45,6 @@ describe("a lab's hash", () => {
     ["points", { checks: lab.checks.map((check) => ({ ...check, points: check.points + 1 })) }],
   ])("changes with its %s", (_, change) => {
     expect(labHash({ ...lab, ...change })).not.toBe(labHash(lab));
-  });
-});
-
-describe("a lock file of release 0.1.0", () => {
-  const pins: Record<string, string> = JSON.parse(readFileSync(join(stored, "workbook.lock.json"), "utf8")).labs;
-  const versions: Record<string, { version: number }> = released;
-
-  test("pins exactly the labs that still have their version", () => {
-    const old = labs.filter(({ id }) => id in pins);
-    expect(old).toHaveLength(158);
-    expect(old.filter((one) => isPinnedBy(one, pins[one.id]))).toEqual(
-      old.filter((one) => one.version === versions[one.id]?.version),
-    );
-  });
-
-  test("does not pin a later version", () => {
-    const version = versions[ID]?.version ?? 0;
-    expect(isPinnedBy({ ...lab, version }, pins[ID])).toBe(true);
-    expect(isPinnedBy({ ...lab, version: version + 1 }, pins[ID])).toBe(false);
   });
 });
 

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { hashOf, isProduced, type Quiz } from "@workbook/labs";
+import { hashOf, isProduced, type Item, type Quiz } from "@workbook/labs";
 
 /** A fingerprint of a quiz's questions and keys. */
-export function quizHash(quiz: Quiz): string {
+export function quizHash(quiz: Quiz, hashOfItem: (item: Item) => string = hashOf): string {
   // The key of a typed question is its run, without the parts that affect no verdict.
   const runs = quiz.items.filter(isProduced).map(({ id }) => {
     const run = quiz.runs?.[id];
@@ -13,7 +13,7 @@ export function quizHash(quiz: Quiz): string {
       task: { ...run?.task, right: undefined, wrong: undefined, diagnoses: undefined },
     });
   });
-  return shortHash([...quiz.items.map(hashOf), ...runs]);
+  return shortHash([...quiz.items.map(hashOfItem), ...runs]);
 }
 
 export function shortHash(parts: readonly (string | number)[]): string {

@@ -1,5 +1,5 @@
 import { useHistory, useLocation } from "@docusaurus/router";
-import { hashOf, type Item } from "@workbook/labs";
+import type { Item } from "@workbook/labs";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
 import { latestQuizDraft } from "../../runtime/storage/work/quiz-drafts.ts";
 import { markOf, type QuestionVersion, storedAnswers } from "../../runtime/storage/work/quiz-progress.ts";
@@ -139,5 +139,10 @@ function findResumption(entries: readonly Entry[], unanswered: number): number {
 function entriesOf(card: QuizCard, only: string | undefined): readonly Entry[] {
   const rest = card.items.filter(({ id }) => !card.apart.includes(id));
   const listed = only?.split(/\s+/).flatMap((id) => card.items.filter((item) => item.id === id));
-  return (listed ?? rest).map((item) => ({ id: `${card.chapter}/${item.id}`, hash: hashOf(item), card, item }));
+  return (listed ?? rest).map((item) => ({
+    id: `${card.chapter}/${item.id}`,
+    hash: card.hashes[item.id] ?? null,
+    card,
+    item,
+  }));
 }

@@ -177,6 +177,8 @@ export interface Reference {
 export interface QuizCard {
   readonly chapter: string;
   readonly items: readonly Item[];
+  /** By question, the hash under which its answers are stored. */
+  readonly hashes: Readonly<Record<string, string>>;
   /** The questions that have a recorded run. */
   readonly runs: Readonly<Record<string, { readonly hasSituation: boolean }>>;
   /** By question, the id of the heading under which the book explains it. */

@@ -1,5 +1,5 @@
 // Computes all the data that the site's pages need, for one language.
-import { hashOf, labOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
+import { labOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
 import { translationOf } from "../../lab-files/translation.ts";
 import { openEdition } from "../../translations/edition.ts";
 import type { Book } from "../../ui/contents/book.ts";
@@ -23,6 +23,7 @@ import { splitCommonText } from "./common-text.ts";
 import { makeGlossary, readGlossary } from "../../cards/glossary.ts";
 import { readApplication } from "../../lab-files/application.ts";
 import { type DataFile, makeCards } from "../../cards/lab-cards.ts";
+import { storedHashesById } from "../../cards/stored-hashes.ts";
 import { readManual } from "./manual.ts";
 import { forwardHeadings, listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
@@ -158,7 +159,7 @@ async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise
       name: "forwards.json",
       data: { ...makeForwards(pages, quizzes, labs), ...forwardRetiredLabs(), ...forwardHeadings(readManual(siteDir)) },
     },
-    { name: "questions.json", data: { ...hashQuestions(), ...hashInterview(siteDir) } },
+    { name: "questions.json", data: { ...storedHashesById(quizzes), ...hashInterview(siteDir) } },
     { name: "home.json", data: resultOf({ kind: "home" }) },
   ];
   const registry = readRegistry();
@@ -174,13 +175,6 @@ async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise
 
 function simulateFigure(text: string): ExplorableCard {
   return resultOf({ kind: "figure", text });
-}
-
-/** The hash of each quiz question, by `chapter/item`. The review queue leaves out answers to other versions. */
-function hashQuestions(): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    quizzes.flatMap(({ chapter, items }) => items.map((item) => [`${chapter}/${item.id}`, hashOf(item)])),
-  );
 }
 
 /** The map of the book, the claims of the notes and the glossary, joined with the labs that show them. */

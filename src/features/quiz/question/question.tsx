@@ -1,4 +1,4 @@
-import { hashOf, isProduced, type Item, itemWordsFor, shuffled, variantFor, variantsOf } from "@workbook/labs";
+import { isProduced, type Item, itemWordsFor, shuffled, variantFor, variantsOf } from "@workbook/labs";
 import { type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { latestQuizDraft, storeQuizDraft } from "../../../runtime/storage/work/quiz-drafts.ts";
@@ -39,7 +39,7 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   const { card } = props;
   const isLive = useIsHydrated();
   const element = useRef<HTMLDivElement>(null);
-  const version = { id: `${card.chapter}/${item.id}`, hash: hashOf(item) };
+  const version = { id: `${card.chapter}/${item.id}`, hash: card.hashes[item.id] ?? null };
   const stored = storedAnswers(useProgress().progress, version);
   const nextTurn = (): number => stored.length + (practiced.get(version.id) ?? 0);
   const [draft] = useState(() => latestQuizDraft([version], occasion));
