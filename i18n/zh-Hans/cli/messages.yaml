@@ -234,9 +234,9 @@ needsKey:
   linted: kwwoxk
   text: '{id} 的标准答案没有下发，也没有找到。请用 --labs DIR 指定老师的测验所在的目录'
 keyKeptBack:
-  source: seqb3f
-  linted: r6wqsz
-  text: '{id} 下发时不带标准答案。请把测验留在原处，为全班评分时要从那里读取标准答案。'
+  source: j2hqs4
+  linted: khhsr4
+  text: '{id} 下发时不带标准答案。请把测验连同它的 {salt} 留在原处，为全班评分时要从那里读取标准答案。'
 keyInHandout:
   source: 959jsp
   linted: juko3s

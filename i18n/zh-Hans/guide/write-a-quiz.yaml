@@ -6,8 +6,8 @@
 
     一份测验由两个文件组成：`quiz.yaml` 存放各题的标准答案和运行过程，`text/en.yaml` 存放文字。本书的测验可以在页面上或 `answers.yaml` 中作答，你自己的测验只能在 `answers.yaml` 中作答。
 a-quiz-for-your-class:
-  source: 0jlc2g
-  linted: 96nfyp
+  source: u9lrm9
+  linted: 7f82jh
   text: |-
     ## 为你的班级编写测验
 
@@ -18,6 +18,8 @@ a-quiz-for-your-class:
     第一条命令会执行每个运行过程，并评判每个示例答案。之后照常[给作业评分](grading.md)。
 
     学员只拿到题目，拿不到标准答案和解析，你给出的反馈中也没有。学员自己评分时只检查答案的格式，不给分。为全班评分时，会从 `labs/basics` 读取标准答案。如果这个目录移动了，评分就会中止，需要用 `--labs` 指定新位置。要连标准答案一起下发，就给 `workbook start` 加上 `--with-keys`。
+
+    第一次布置作业时，测验目录里会多出一个随机文件 `salt.txt`，这样学习者就无法用锁文件中的哈希值来验证自己的猜测。请把它和测验放在一起，不要公开。如果它丢失了，在你运行 `workbook lock` 之前，这份测验都会被视为已更改。
 kinds-of-question:
   source: v8sno0
   linted: 50gozq

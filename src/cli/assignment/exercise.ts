@@ -11,6 +11,7 @@ import {
 } from "@workbook/labs";
 import { COURSE, COURSE_PARTS } from "../../cards/course.ts";
 import { allWords, customLabOf, customLabs, customQuizOf, customQuizzes } from "../custom-labs/loaded-labs.ts";
+import { saltedHashOf } from "../custom-labs/salted-hash.ts";
 import { examOf } from "../exam/paper-files.ts";
 import { generatedLabOf } from "../input/generated-labs.ts";
 import type { InputLocation } from "../invalid.ts";
@@ -81,7 +82,11 @@ export function isNamedBy(id: string, name: string): boolean {
 
 /** Whether a hash from a lock file names the exercise as it is graded today. */
 export function matchesPin(exercise: Exercise, hash: unknown): boolean {
-  return hash === exercise.hash || isEarlierHashOf(exercise, hash);
+  if (hash === exercise.hash) return true;
+  if ("exam" in exercise) return false;
+  const custom = customQuizOf(exercise.id);
+  const salted = custom && saltedHashOf(custom);
+  return (salted !== undefined && hash === salted) || isEarlierHashOf(exercise, hash);
 }
 
 function describe(id: string): Exercise | undefined {

@@ -21,6 +21,7 @@ import {
   refuseBrokenSetUp,
   refuseWithoutKey,
 } from "../custom-labs/loaded-labs.ts";
+import { SALT } from "../custom-labs/salted-hash.ts";
 import { keyPathsOf } from "../custom-labs/key-paths.ts";
 import { levelsNamed } from "../input/series-named.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -213,7 +214,7 @@ function writeAssignment(
     ),
     ...Object.fromEntries(work),
   });
-  return [...Object.keys(policy.keys ?? {}).map((id) => cliText.keyKeptBack({ id })), ...workflows.notices];
+  return [...Object.keys(policy.keys ?? {}).map((id) => cliText.keyKeptBack({ id, salt: SALT })), ...workflows.notices];
 }
 
 /** How to play levels comes right after the README's title. */

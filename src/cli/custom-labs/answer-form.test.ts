@@ -96,6 +96,32 @@ test("a key that was edited after the hand-out is refused with its cure", async 
   expect((await grade(CLASS)).error).toContain("workbook lock week/workbook.lock.json --labs labs");
 });
 
+test("no hash in the hand-out can be computed from the right key", async () => {
+  const { run, read, copy, remove, grade } = await handedOut();
+  const pinIn = (week: string): string => JSON.parse(read(`${week}/workbook.lock.json`)).labs["custom/basics"];
+  copy("labs", "guess");
+  remove("guess/basics/salt.txt");
+  await run("start custom/basics --labs guess --assignment plain --with-keys");
+  await run("start custom/basics --labs guess --assignment salted");
+  expect(new Set(["week", "plain", "salted"].map(pinIn)).size).toBe(3);
+  expect(JSON.parse(read("week/.labs/basics/form.json")).hash).toBe(pinIn("week"));
+  // Later assignments keep the salt, and do not hand it out.
+  await run("start custom/basics --labs labs --assignment practice --with-keys");
+  await run("start custom/basics --labs labs --assignment later");
+  expect(["practice", "later"].map(pinIn)).toEqual(["plain", "week"].map(pinIn));
+  expect(() => read("practice/.labs/basics/salt.txt")).toThrow("ENOENT");
+  expect((await grade(CLASS)).points).toBe(3);
+});
+
+test("a lost salt is replaced by the command that the refusal names", async () => {
+  const { run, remove, grade } = await handedOut();
+  remove("labs/basics/salt.txt");
+  expect((await grade(CLASS)).error).toContain("workbook lock week/workbook.lock.json --labs labs");
+  await run("lock week/workbook.lock.json --labs labs");
+  expect((await grade(CLASS)).points).toBe(3);
+  expect((await grade("week")).code).toBe(1);
+});
+
 test("--with-keys lets learners grade the quiz", async () => {
   const { grade } = await handedOut("--with-keys");
   expect(await grade("class/ada")).toMatchObject({ code: 1, points: 3 });

@@ -3,7 +3,6 @@
 import { type CustomQuiz, faultyFileOf, type Item, type QuestionRun, runOf } from "@workbook/labs";
 import { isRecord } from "../../runtime/protocol/record.ts";
 import { InvalidInput } from "../invalid.ts";
-import { quizHash } from "../lock/quiz-hash.ts";
 import { cliText } from "../text.ts";
 
 export const FORM = "form.json";
@@ -27,7 +26,7 @@ interface Field {
   readonly file?: string | undefined;
 }
 
-export function formText({ title, quiz }: CustomQuiz): string {
+export function formText({ title, quiz }: CustomQuiz, hash: string): string {
   const fields = quiz.items.map((item): Field => {
     const { id, kind } = item;
     if ("options" in item) return { id, kind, letters: item.options.length };
@@ -36,7 +35,7 @@ export function formText({ title, quiz }: CustomQuiz): string {
     if (item.kind === "number") return { id, kind, unit: item.unit };
     return { id, kind, file: faultyFileOf(runOf(quiz, item) ?? {})?.text };
   });
-  return `${JSON.stringify({ title, hash: quizHash(quiz), fields } satisfies Form, null, 2)}\n`;
+  return `${JSON.stringify({ title, hash, fields } satisfies Form, null, 2)}\n`;
 }
 
 /** The form as a quiz that has no texts and no right answers, so its answers can be read but not judged. */

@@ -8,6 +8,7 @@ import { readText, subdirectoriesOf } from "../submission/submission-directory.t
 import { cliText } from "../text.ts";
 import { FORM, formText, parseForm } from "./answer-form.ts";
 import { errorOf, refuseLabName, refuseLinks, refuseRepeatedKey } from "./lab-directory.ts";
+import { hashForHandout } from "./salted-hash.ts";
 
 const DEFINITION = "quiz.yaml";
 
@@ -16,7 +17,7 @@ export interface QuizDirectory extends CustomQuiz {
   readonly path: string;
   /** By their path in the directory. */
   readonly files: Readonly<Record<string, string>>;
-  /** Set if the directory has only the quiz's answer form: the hash of the quiz with its key. */
+  /** Set if the directory has only the quiz's answer form: the salted hash of the quiz with its key. */
   readonly hashOfKey?: string;
 }
 
@@ -51,7 +52,7 @@ function readQuiz(path: string): QuizDirectory {
 
 /** What an assignment has of a quiz that it hands out without the key. */
 export function filesWithoutKey(custom: QuizDirectory): QuizDirectory["files"] {
-  return custom.hashOfKey === undefined ? { [FORM]: formText(custom) } : custom.files;
+  return custom.hashOfKey === undefined ? { [FORM]: formText(custom, hashForHandout(custom)) } : custom.files;
 }
 
 export function errorInQuestion({ path, files }: QuizDirectory, id: string, message: string): InvalidInput {

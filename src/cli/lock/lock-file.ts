@@ -2,7 +2,8 @@ import { COURSE_PARTS } from "../../cards/course.ts";
 import { isRecord } from "../../runtime/protocol/record.ts";
 import type { Exercise } from "../assignment/exercise.ts";
 import { isWeight, WEIGHT_MAX, type Weights } from "../assignment/weights.ts";
-import type { KeyPaths } from "../custom-labs/loaded-labs.ts";
+import { customQuizOf, type KeyPaths } from "../custom-labs/loaded-labs.ts";
+import { hashForHandout } from "../custom-labs/salted-hash.ts";
 import { InvalidInput } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import { LOCK, readText } from "../submission/submission-directory.ts";
@@ -49,9 +50,14 @@ export interface LockFile {
 
 /** A lock file that pins these exercises, after the `earlier` pins. The other fields of `settings` are kept, apart from `retired`. */
 export function lockText(exercises: readonly Exercise[], settings: Policy, earlier: Lock["labs"] = {}): string {
-  const labs = { ...earlier, ...Object.fromEntries(exercises.map(({ id, hash }) => [id, hash])) };
+  const labs = { ...earlier, ...Object.fromEntries(exercises.map((one) => [one.id, pinOf(one, settings)])) };
   const head = "schema" in settings ? {} : { schema: SCHEMA, scoring: SCORING };
   return `${JSON.stringify({ ...head, ...settings, retired: undefined, labs }, null, 2)}\n`;
+}
+
+function pinOf({ id, hash }: Exercise, { keys = {} }: KeyPaths): string {
+  const keptBack = id in keys ? customQuizOf(id) : undefined;
+  return keptBack === undefined ? hash : hashForHandout(keptBack);
 }
 
 export function readLockFile(path: string): LockFile {
