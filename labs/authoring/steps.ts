@@ -77,11 +77,6 @@ export function stop(...processes: readonly string[]): Step {
   return { stop: processes };
 }
 
-/** Drops the messages between two groups of processes, in both directions. */
-export function disconnect(some: readonly string[], others: readonly string[]): Step {
-  return { disconnect: { these: some, from: others } };
-}
-
 /** Changes the behavior of the application in a Pod of the namespace `default`. */
 export function inPod(pod: string, change: string, container?: string): Fault {
   return { kind: "container", namespace: "default", pod, change, ...(container === undefined ? {} : { container }) };

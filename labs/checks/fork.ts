@@ -3,7 +3,6 @@
 import { type Fault, type Millis, trace, type TraceLine, type World } from "@workbook/engine";
 import { DEFAULT_ENVIRONMENT, type Environment } from "../scenario/environment.ts";
 import { type Execution, startExecution } from "../scenario/execution.ts";
-import type { TruthValue } from "../scenario/recording.ts";
 import { runToEnd } from "../scenario/runner.ts";
 import type { CommandResult, Seen, Step } from "../scenario/step.ts";
 import { logRecording } from "./step-log.ts";
@@ -78,22 +77,4 @@ function memoize<Input, Result>(operation: (world: World, input: Input) => Resul
     results.set(world, resultsByInput.set(key, result));
     return result;
   };
-}
-
-/**
- * Computes the correct answers of a table. Calls `run` once for each row, and each column reads its cell from the
- * outcome.
- */
-export function tableOf<Outcome>(
-  rows: readonly string[],
-  run: (row: string) => Outcome,
-  columns: Readonly<Record<string, (outcome: Outcome, row: string) => TruthValue>>,
-): Readonly<Record<string, Readonly<Record<string, TruthValue>>>> {
-  return Object.fromEntries(
-    rows.map((row) => {
-      const outcome = run(row);
-      const cells = Object.entries(columns).map(([column, read]) => [column, read(outcome, row)] as const);
-      return [row, Object.fromEntries(cells)];
-    }),
-  );
 }

@@ -62,12 +62,6 @@ export function schedulingTableOf(world: World, prefix: string): SchedulingTable
   return explanationIn(line?.facts);
 }
 
-/** Cordons nodes and adds the taint that the node lifecycle controller would add, which does not run in a reduced cluster. */
-export function cordonCommand(...nodes: readonly string[]): string {
-  const names = nodes.join(" ");
-  return `kubectl cordon ${names}; kubectl taint node ${names} node.kubernetes.io/unschedulable:NoSchedule --overwrite`;
-}
-
 /** Where an app's Pods go if they are replaced after a change to the nodes, in a fork. */
 export function nodesAfter(world: World, change: string, app: string): readonly string[] {
   const command = `${change}; kubectl delete pods -l app=${app} --force --grace-period=0`;

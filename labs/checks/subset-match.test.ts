@@ -1,8 +1,6 @@
-import { boot, workers } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
-import type { Evidence } from "../model/lab.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
-import { findDifference, matchesAtTheEnd, matchesFromTheStart, type ExpectedValue } from "./subset-match.ts";
+import { findDifference, matchesFromTheStart, type ExpectedValue } from "./subset-match.ts";
 
 const deployment = {
   spec: {
@@ -73,15 +71,5 @@ test("a check of meaning can be held against any cluster's objects", () => {
     reason: "shape",
     facts: { field: "app", expected: "services/app", observed: phrase("no-such-object") },
     object: "services/app",
-  });
-});
-
-test("what must mean something in the end is not asked before", () => {
-  const check = matchesAtTheEnd("shape", [{ plural: "services", name: "app", want: {} }]);
-  expect(check.judge({ isOver: false } as unknown as Evidence)).toEqual({ kind: "undecided" });
-  const world = boot(workers(1), { seed: 1 });
-  expect(check.judge({ isOver: true, world } as unknown as Evidence)).toMatchObject({
-    kind: "failed",
-    reason: "shape",
   });
 });

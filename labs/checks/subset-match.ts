@@ -1,7 +1,7 @@
 // Compares API objects with the subset of fields that a lab expects.
 import { isSameValue } from "./equivalent.ts";
 import type { ApiRule, Evaluator, ObjectPlace, ObjectReader } from "../model/lab.ts";
-import { atTheEnd, fromTheStart } from "./temporal.ts";
+import { fromTheStart } from "./temporal.ts";
 import { apiRule, readerOf } from "./objects.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 
@@ -18,12 +18,6 @@ export type ExpectedValue =
   | null
   | readonly ExpectedValue[]
   | { readonly [field: string]: ExpectedValue };
-
-/** Checks that the objects match when the schedule ends. Facts of a failure: `field`, `expected`, `observed`. */
-export function matchesAtTheEnd(reason: string, objects: readonly ExpectedObject[]): Evaluator {
-  const rule = subsetRule(reason, objects);
-  return { ...atTheEnd(({ world }) => rule.judge(readerOf(world))), onApi: rule };
-}
 
 /** Checks that the objects match before the schedule starts, for labs in which the manifest itself is the answer. */
 export function matchesFromTheStart(reason: string, objects: readonly ExpectedObject[]): Evaluator {

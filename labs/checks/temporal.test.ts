@@ -1,12 +1,12 @@
 import type { TraceLine, World } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
 import type { Evaluator, Evidence, Failure, Judgement } from "../model/lab.ts";
-import { always, atTheEnd, behavior, causedBy, eventually, fromTheStart, never } from "./temporal.ts";
+import { always, atTheEnd, behavior, eventually, fromTheStart, never } from "./temporal.ts";
 
 const BAD: Failure = { kind: "failed", reason: "bad", facts: {} };
 
-function line(id: number, at: number, reason: string, cause = 0): TraceLine {
-  return { id, at, reason, cause, actor: "worker-1/kubelet" };
+function line(id: number, at: number, reason: string): TraceLine {
+  return { id, at, reason, cause: 0, actor: "worker-1/kubelet" };
 }
 
 interface Moment {
@@ -28,11 +28,6 @@ const isLate: Evaluator = eventually({
   until: (moment, since) => moment.lines.find((one) => one.reason === "Healed" && one.at >= since.at),
   withinMillis: 100,
   late: () => BAD,
-});
-const caused = causedBy({
-  effect: (one) => one.reason === "Killed",
-  isCause: (one) => one.reason === "ProbeFailed",
-  stray: () => BAD,
 });
 
 describe("when a check decides", () => {
@@ -66,13 +61,6 @@ describe("when a check decides", () => {
       { now: 400, lines: [line(1, 0, "Fault"), line(2, 9, "Healed"), line(3, 200, "Fault")] },
       "failed",
     ],
-    [
-      "caused by: the cause stands on the chain",
-      caused,
-      { isOver: true, lines: [line(1, 0, "ProbeFailed"), line(2, 1, "Decided", 1), line(3, 2, "Killed", 2)] },
-      "passed",
-    ],
-    ["caused by: another cause", caused, { lines: [line(1, 0, "Deleted"), line(2, 2, "Killed", 1)] }, "failed"],
     ["behaviour: as the rule says", behavior(() => ({ kind: "passed" })), {}, "passed"],
   ];
   test.each(cases)("%s", (_, check, moment, kind) => {

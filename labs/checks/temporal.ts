@@ -57,28 +57,6 @@ export function eventually(deadline: Deadline): Evaluator {
   });
 }
 
-/**
- * Every trace line that matches `effect` has a direct or indirect cause that matches `isCause`. `stray` reports a line
- * that has none.
- */
-export function causedBy(rule: {
-  readonly effect: (line: TraceLine) => boolean;
-  readonly isCause: (line: TraceLine) => boolean;
-  readonly stray: (evidence: Evidence, line: TraceLine) => Failure;
-}): Evaluator {
-  return createEvaluator("caused by", (evidence) => {
-    const byId = new Map(evidence.lines.map((line) => [line.id, line]));
-    const stray = evidence.lines.find((line) => rule.effect(line) && !causesOf(line, byId).some(rule.isCause));
-    return judgementSoFar(evidence, stray === undefined ? undefined : rule.stray(evidence, stray));
-  });
-}
-
-function causesOf(line: TraceLine, byId: ReadonlyMap<number, TraceLine>): readonly TraceLine[] {
-  const chain: TraceLine[] = [];
-  for (let link = byId.get(line.cause); link !== undefined; link = byId.get(link.cause)) chain.push(link);
-  return chain;
-}
-
 /** A check that decides for itself when it has passed, for behavior that spans several events. */
 export function behavior(judge: (evidence: Evidence) => Judgement): Evaluator {
   return createEvaluator("behaviour", judge);

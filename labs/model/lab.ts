@@ -251,7 +251,6 @@ export type CheckKind =
   | "always"
   | "eventually"
   | "never"
-  | "caused by"
   | "behaviour"
   | "number"
   | "order"

@@ -13,12 +13,6 @@ export function plainText(text: string): string {
     .replace(/\.$/, "");
 }
 
-/** Extracts the name from `pod/web-1`, `pods/web-1` or `default/web-1`. */
-export function plainName(text: string): string {
-  const plain = plainText(text);
-  return plain.slice(plain.lastIndexOf("/") + 1).trim();
-}
-
 /** Replaces full-width characters, Chinese punctuation, dashes and special spaces with their ASCII equivalents. */
 export function halfWidth(text: string): string {
   return text

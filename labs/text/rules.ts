@@ -27,7 +27,7 @@ function isKeptFieldIn(titles: readonly string[], { mustKeep = [], simulatedOnly
   const fields = new Set(
     mustKeep.flatMap((entry) => entry.split(" ").slice(2)).map((path) => describeField(path, text)),
   );
-  const field = (["image", "command", "nodeSelector"] as const).find((name) => fields.has(`\`${name}\``));
+  const field = (["image", "command"] as const).find((name) => fields.has(`\`${name}\``));
   const isSingle = fields.size === 1 && describeEntries(mustKeep, text).length === 1;
   if (field === undefined || !isSingle || simulatedOnly === "custom") return false;
   return titles.some((title) => title.includes(text.rules[field]));

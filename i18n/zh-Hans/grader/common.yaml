@@ -1398,10 +1398,6 @@ rules.command:
   source: owiu2e
   linted: 8ygd2y
   text: 命令
-rules.nodeSelector:
-  source: ano0l9
-  linted: b75av0
-  text: 节点选择器
 rules.podTemplate:
   source: d9nhpd
   linted: ecea7z

@@ -1390,14 +1390,6 @@ misconceptions.version-per-object.truth:
   source: 4ep3gh
   linted: g5oxdl
   text: 它来自整个存储的修订号，所以两个版本之差没有意义。
-misconceptions.watch-needs-no-list.belief:
-  source: t1rh7s
-  linted: sd0ttm
-  text: 客户端从不 list 也能恢复 watch。
-misconceptions.watch-needs-no-list.truth:
-  source: 9e8zjm
-  linted: xulwxc
-  text: 客户端需要完整的状态，以及一个可以接着往下走的版本，这正是 list 提供的。
 misconceptions.watch-forgets-at-once.belief:
   source: pxag4h
   linted: kma7i9

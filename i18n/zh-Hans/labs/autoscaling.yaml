@@ -1326,22 +1326,6 @@ misconceptions.use-alone-counts.truth:
   source: ee8ufx
   linted: ofg9r3
   text: 没有资源请求，利用率就无从计算，HPA 也无法依据这个指标伸缩。
-misconceptions.waiting-pods-work.belief:
-  source: zi8r7s
-  linted: o5rm16
-  text: HPA 会忽略还没运行的 Pod。
-misconceptions.waiting-pods-work.truth:
-  source: hu9zgb
-  linted: fh0fd0
-  text: 扩容之前，HPA 会把这些 Pod 的用量按零计，扩容幅度因此变小。
-misconceptions.one-metric-decides.belief:
-  source: 2kem1t
-  linted: yz85c1
-  text: 有多个指标时，HPA 取第一个，或者取平均值。
-misconceptions.one-metric-decides.truth:
-  source: smop5s
-  linted: yiwq7x
-  text: HPA 为每个指标各算出一个副本数，取最大的那个。
 misconceptions.always-enough.belief:
   source: zyxhda
   linted: 82frkv

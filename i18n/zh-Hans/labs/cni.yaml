@@ -2796,14 +2796,6 @@ misconceptions.next-file-helps.truth:
   source: ibvspa
   linted: hvfsq9
   text: 这时 containerd 就没有了网络配置，节点会变为 NotReady。
-misconceptions.address-comes-first.belief:
-  source: s840dh
-  linted: kb02ir
-  text: 运行时先获取地址，再请求创建网卡。
-misconceptions.address-comes-first.truth:
-  source: yvcnx5
-  linted: wrvzr7
-  text: 运行时调用创建网卡的插件，再由这个插件调用 IPAM 插件获取地址。
 misconceptions.plugins-stand-alone.belief:
   source: 954s24
   linted: 3zm7u4
@@ -2820,14 +2812,6 @@ misconceptions.bridge-gives-addresses.truth:
   source: xeyexs
   linted: mkvyfs
   text: 地址由 host-local 等 IPAM 插件分配，网桥只负责转发帧。
-misconceptions.containers-get-addresses.belief:
-  source: z11a32
-  linted: e0q77b
-  text: 容器先启动，之后才拿到地址。
-misconceptions.containers-get-addresses.truth:
-  source: 7g4y6i
-  linted: k6lell
-  text: 第一个容器启动之前，沙箱的网络就已经配置完毕。
 misconceptions.kubelet-calls.belief:
   source: w2zzlk
   linted: i9w8we
@@ -2860,14 +2844,6 @@ misconceptions.the-limit-is-max-pods.truth:
   source: mpc7lq
   linted: mdih8e
   text: Pod CIDR 也是一种限制。网段太小的话，Pod 数还远没到 110，地址就耗尽了。
-misconceptions.every-interface-has-a-mac.belief:
-  source: dhpylr
-  linted: k02w8p
-  text: 每块网卡都有独立的 MAC 地址。
-misconceptions.every-interface-has-a-mac.truth:
-  source: 3chikm
-  linted: mh8znn
-  text: ipvlan 和 vlan 子接口使用父接口的 MAC 地址。
 misconceptions.macvlan-reaches-its-node.belief:
   source: j2q520
   linted: 7fxn4n
@@ -2884,14 +2860,6 @@ misconceptions.every-machine-knows-the-range.truth:
   source: ks43c9
   linted: wt6cts
   text: 除非这个地址与它们二层互通且同属一个子网，否则就需要相应的路由。
-misconceptions.vlan-is-the-lan.belief:
-  source: kbioym
-  linted: mzuwd1
-  text: VLAN 中的容器与所在节点处于同一个二层网络。
-misconceptions.vlan-is-the-lan.truth:
-  source: zkrbk2
-  linted: ymoclf
-  text: VLAN 是在同一个物理网络上划出的独立二层网络，只有它的成员才能收到其中的帧。
 misconceptions.cgroup-limits-bandwidth.belief:
   source: 32zmlg
   linted: z0ott6

@@ -2541,14 +2541,6 @@ misconceptions.controllers-place-pods.truth:
   source: 3qo2u9
   linted: x7a8xl
   text: 直接创建的 Pod 只需要调度器和 kubelet。
-misconceptions.kubelet-replaces-pods.belief:
-  source: 64shzt
-  linted: vgl1td
-  text: Pod 删除后由 kubelet 重建。
-misconceptions.kubelet-replaces-pods.truth:
-  source: 6fbz3i
-  linted: odxxz5
-  text: kubelet 运行的是分配到本节点的 Pod。重建 Pod 的是 ReplicaSet 控制器。
 misconceptions.controllers-talk-to-each-other.belief:
   source: m4l6b0
   linted: wz7pa6

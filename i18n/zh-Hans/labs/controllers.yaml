@@ -1068,14 +1068,6 @@ misconceptions.busy-while-nothing-happens.truth:
   source: 4wfqsd
   linted: mhn928
   text: 它在 watch 上等待。只要状态不变，watch 就几乎不发送任何数据。
-misconceptions.objects-heal-themselves.belief:
-  source: vgdv01
-  linted: cqn763
-  text: 只要把 spec.replicas 设为五，就会有五个 Pod。
-misconceptions.objects-heal-themselves.truth:
-  source: 7ucgzj
-  linted: ofdvz6
-  text: spec 只是记录期望状态，必须有运行中的控制器来落实。
 misconceptions.replays-events.belief:
   source: g2xbj4
   linted: w3gx11

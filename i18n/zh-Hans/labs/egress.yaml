@@ -912,14 +912,6 @@ misconceptions.silence-is-a-firewall.truth:
   source: lcti3w
   linted: mddsyi
   text: 没有空闲的源端口时，节点也会丢弃新连接。可以用 conntrack -S 检查。
-misconceptions.always-translated.belief:
-  source: x5sbag
-  linted: lg91zc
-  text: Pod 的地址在集群之外永远看不到。
-misconceptions.always-translated.truth:
-  source: sayhb0
-  linted: rbrzpf
-  text: 如果私有网络有返回 Pod 的路由，发往那里的流量就可以不做地址伪装。
 misconceptions.cluster-has-one-address.belief:
   source: dx5akv
   linted: 97b512

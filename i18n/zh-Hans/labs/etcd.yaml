@@ -2942,30 +2942,6 @@ misconceptions.old-leader-returns.truth:
   source: 4mpbuk
   linted: veg7ny
   text: 它会发现其他成员的任期号更大，于是转为跟随者。
-misconceptions.biggest-log-wins.belief:
-  source: p80uh4
-  linted: gbzmqf
-  text: 数据最多的成员会成为领导者。
-misconceptions.biggest-log-wins.truth:
-  source: sdq4us
-  linted: mibr7m
-  text: 投票者比较的是最后一个日志条目的任期和位置，而不是数据量。
-misconceptions.anyone-may-lead.belief:
-  source: 8uzns1
-  linted: 4j4w8l
-  text: 最先请求投票的成员会成为领导者。
-misconceptions.anyone-may-lead.truth:
-  source: 7t9s5g
-  linted: i5kgt6
-  text: 候选者的日志如果比自己的旧，成员就会拒绝投票。
-misconceptions.uncommitted-is-safe.belief:
-  source: ye80nr
-  linted: t2tq7m
-  text: 写入在领导者上落盘后就安全了。
-misconceptions.uncommitted-is-safe.truth:
-  source: v3oag5
-  linted: mnfc77
-  text: 过半数成员都已落盘，写入才算安全。只存在于故障领导者上的条目会被丢弃。
 misconceptions.leader-holds-the-data.belief:
   source: j2zk4k
   linted: kk67m5
@@ -3014,14 +2990,6 @@ misconceptions.discovery.truth:
   source: jalxin
   linted: qckfqo
   text: etcd 是 API 服务器的数据库。Pod 通过 DNS 找到 Service，节点监听的是 API 服务器。
-misconceptions.keys-like-urls.belief:
-  source: vble2z
-  linted: etsy63
-  text: 对象在 etcd 中的键就是它的 API URL。
-misconceptions.keys-like-urls.truth:
-  source: lb39k6
-  linted: cjhkwv
-  text: 键由 /registry、资源的前缀、命名空间和名称组成。
 misconceptions.v2-default.belief:
   source: 1k5lmb
   linted: ts4jcy

@@ -520,14 +520,6 @@ misconceptions.ingress-without-controller.truth:
   source: mt1pzs
   linted: 0nfqjf
   text: 必须有负责该类的控制器来实现它。
-misconceptions.a-name-is-a-door.belief:
-  source: 8ec4ms
-  linted: k5dtiu
-  text: 只要有公网域名，就能从公网访问。
-misconceptions.a-name-is-a-door.truth:
-  source: a7i0ev
-  linted: 1xz500
-  text: 域名只提供地址，客户端还需要有通往它的路由。
 misconceptions.policy-opens-doors.belief:
   source: yu1vp2
   linted: 367x6x

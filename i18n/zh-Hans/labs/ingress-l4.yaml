@@ -1032,14 +1032,6 @@ misconceptions.only-with-a-pod.truth:
   source: wqp71c
   linted: hlegh0
   text: 在默认策略下，每个节点都会把连接转发给就绪的 Pod。
-misconceptions.every-address.belief:
-  source: n36w0u
-  linted: p53s91
-  text: 节点端口在节点的每个地址上都可用。
-misconceptions.every-address.truth:
-  source: eiy6ci
-  linted: 7508fl
-  text: 这取决于 kube-proxy 的模式。默认情况下，127.0.0.1 只在 iptables 模式下可用。
 misconceptions.any-port.belief:
   source: txdlrs
   linted: i4pn8e

@@ -1494,14 +1494,6 @@ misconceptions.prefix-is-text.truth:
   source: u487zm
   linted: dbs0mu
   text: 它按完整的路径段匹配：能匹配 /foo 和 /foo/bar，但不匹配 /foobar。
-misconceptions.path-before-host.belief:
-  source: edz6j2
-  linted: 3k2bhz
-  text: 不管属于哪个主机名，都是最长的路径优先。
-misconceptions.path-before-host.truth:
-  source: ojb16l
-  linted: gnlq4e
-  text: 先选出最具体的主机名，再从它的路径中选一条。
 misconceptions.star-is-everything.belief:
   source: b9wilv
   linted: vnu4f0

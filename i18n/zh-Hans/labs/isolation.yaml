@@ -1184,14 +1184,6 @@ misconceptions.everything-has-a-namespace.truth:
   source: xlmybn
   linted: pxt9dw
   text: 节点、ClusterRole、CRD 等集群级对象是所有团队共享的。
-misconceptions.names-are-private.belief:
-  source: j1oyp2
-  linted: f26jmn
-  text: Service 的域名只在所属的命名空间内可见。
-misconceptions.names-are-private.truth:
-  source: 952i39
-  linted: j88njs
-  text: 默认情况下，只要 Pod 能访问集群的 DNS 服务器，就能解析任何 Service。
 misconceptions.scheduler-isolates.belief:
   source: 24z8w5
   linted: 7gh8oo

@@ -744,14 +744,6 @@ misconceptions.reports-all-the-time.truth:
   source: jq29di
   linted: 4ou6v4
   text: 它只在 Pod 状态变化时才上报。心跳用的是一个很小的 Lease。
-misconceptions.missed-after-one-heartbeat.belief:
-  source: a540v8
-  linted: xfmj2b
-  text: 缺一次心跳，或者心跳中断 40 秒或 5 分钟后，节点就会变为 NotReady。
-misconceptions.missed-after-one-heartbeat.truth:
-  source: vi3wy0
-  linted: 81anqc
-  text: 从 1.32 起，要连续 50 秒没有心跳才会如此。再过 5 分钟左右，Pod 会被驱逐。
 misconceptions.deletion-is-at-once.belief:
   source: mpvzr8
   linted: c3pqjs

@@ -3234,22 +3234,6 @@ misconceptions.all-through-the-core.truth:
   source: 119erw
   linted: 30gado
   text: 同一个机架内的服务器只通过本机架的接入交换机通信。
-misconceptions.a-rack-is-a-24.belief:
-  source: dg4w4n
-  linted: 2uajmz
-  text: 一个机架需要一个 /24。
-misconceptions.a-rack-is-a-24.truth:
-  source: 3m0b57
-  linted: pe0w5m
-  text: 这只是惯例。48 台服务器用 /26 就够了。
-misconceptions.static-finds-its-way.belief:
-  source: y4bpus
-  linted: iywqa9
-  text: 链路断开后，流量会自动改走其他路径。
-misconceptions.static-finds-its-way.truth:
-  source: itkjc8
-  linted: tyw6cu
-  text: 前提是有第二条路径，还要有 BGP 之类的机制来选中它。静态路由会一直指向断开的链路。
 misconceptions.answers-go-straight.belief:
   source: 9v1gjy
   linted: gd5vup
@@ -3274,14 +3258,6 @@ misconceptions.balancers-rewrite-addresses.truth:
   source: aiqmmv
   linted: 7avu96
   text: 直接路由只修改帧，IP 数据包保持原样。
-misconceptions.tunnels-hide-nothing.belief:
-  source: cyoqef
-  linted: qlbmov
-  text: 隧道沿途的路由器根据客户端的原始数据包来路由。
-misconceptions.tunnels-hide-nothing.truth:
-  source: 1y8e5e
-  linted: gnme74
-  text: 它们读取的是外层头部，其源地址是 LVS 调度器，目的地址是真实服务器。
 misconceptions.two-may-answer.belief:
   source: 2r12q3
   linted: a5gejn

@@ -430,22 +430,6 @@ misconceptions.everything-is-repaired.truth:
   source: b7getd
   linted: cnm4gg
   text: 它能发现容器退出、节点心跳丢失和探测失败。没有探针，就发现不了卡死。
-misconceptions.not-ready-is-an-image.belief:
-  source: 75t0qh
-  linted: evr0qd
-  text: Pod 启动不了，一定是镜像或 kubelet 有问题。
-misconceptions.not-ready-is-an-image.truth:
-  source: bywlh3
-  linted: am6cn4
-  text: 没有网络插件的节点不会就绪，所以 Pod 不会调度上去，也就不会拉取镜像。
-misconceptions.the-network-comes-along.belief:
-  source: 9yv47p
-  linted: fcsgp8
-  text: 新集群自带 Pod 网络。
-misconceptions.the-network-comes-along.truth:
-  source: ets73r
-  linted: oklnwd
-  text: Kubernetes 不包含网络插件，必须由你或云厂商来安装。
 misconceptions.docker-below.belief:
   source: tq0q9a
   linted: 02ct6w

@@ -872,14 +872,6 @@ misconceptions.status-is-live.truth:
   source: xhid9q
   linted: qb7hkz
   text: 状态可能滞后。kubelet 等待耗时很长的拉取时，不会更新状态。
-misconceptions.pull-is-instant.belief:
-  source: udvzln
-  linted: vxk6hm
-  text: 镜像瞬间就能拉取完，或者会同时拉取。
-misconceptions.pull-is-instant.truth:
-  source: 6jl1lb
-  linted: br443c
-  text: 拉取需要时间，而且默认情况下，一个节点同一时间只拉取一个镜像。
 misconceptions.not-running-is-not-scheduled.belief:
   source: 7rmmuj
   linted: chi5v8

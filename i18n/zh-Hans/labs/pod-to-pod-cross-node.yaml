@@ -1094,35 +1094,3 @@ misconceptions.ranges-from-one.truth:
   source: hjb9lx
   linted: yjptm2
   text: 地址块从零开始编号。
-misconceptions.card-for-each-pod.belief:
-  source: xzedpr
-  linted: kwnz7l
-  text: 在 AWS 上，每个 Pod 都有自己的 ENI。
-misconceptions.card-for-each-pod.truth:
-  source: 9ov4nc
-  linted: z5m53x
-  text: 默认情况下，多个 Pod 共用 ENI，使用的是它的辅助地址。
-misconceptions.every-address-is-free.belief:
-  source: 8om9ch
-  linted: kvt9hn
-  text: ENI 的每个地址都能给 Pod 使用。
-misconceptions.every-address-is-free.truth:
-  source: uou9ta
-  linted: xirlbk
-  text: 每个 ENI 的主地址属于节点。
-misconceptions.cards-come-when-needed.belief:
-  source: wnhyhn
-  linted: 7ueeoo
-  text: AWS 节点要等地址用完才会再挂接一个 ENI。
-misconceptions.cards-come-when-needed.truth:
-  source: 3h7t54
-  linted: zlz5zx
-  text: 节点会提前挂接，让预热地址池里始终有空闲地址。
-misconceptions.always-a-range.belief:
-  source: 84f6nf
-  linted: ajp6yz
-  text: 每个节点的 Pod 总是独占一个 CIDR 地址块。
-misconceptions.always-a-range.truth:
-  source: neammn
-  linted: o43zt5
-  text: 有些插件从多个节点共用的子网里逐个获取地址。

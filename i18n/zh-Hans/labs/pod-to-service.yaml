@@ -985,14 +985,6 @@ misconceptions.client-is-remembered.truth:
   source: eiqqmp
   linted: 1qgbg9
   text: '除非 Service 设置了 sessionAffinity: ClientIP，否则每个新连接都会重新选择 Pod。'
-misconceptions.affinity-ends-with-scaling.belief:
-  source: 19kgsn
-  linted: zkkor4
-  text: 增加 Pod 会重置会话亲和性。
-misconceptions.affinity-ends-with-scaling.truth:
-  source: dyhxua
-  linted: r9pxkl
-  text: 只要原来的 Pod 仍然就绪，客户端就一直连到它，默认持续到最后一次新建连接的三小时之后。
 misconceptions.silence-means-no-pods.belief:
   source: wdd7g5
   linted: r3h2n7

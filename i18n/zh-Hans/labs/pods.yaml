@@ -2252,14 +2252,6 @@ misconceptions.containers-fail-alone.truth:
   source: os8dap
   linted: mwsnrl
   text: 只要有一个容器未就绪，Pod 就未就绪，进而从所属的各个 Service 中摘除。
-misconceptions.one-app-one-pod.belief:
-  source: 92pk5j
-  linted: 6kua4k
-  text: 应用的所有部分都应该放进同一个 Pod。
-misconceptions.one-app-one-pod.truth:
-  source: etsx0g
-  linted: axgcdz
-  text: 只有需要共享文件或 localhost 的容器才该如此。其余的应当各自扩缩容，出故障时互不牵连。
 misconceptions.somebody-restores-it.belief:
   source: lhk8hb
   linted: l8ginb

@@ -2445,14 +2445,6 @@ misconceptions.use-decides.truth:
   source: e5lfn7
   linted: y8awjn
   text: 默认调度器统计的是资源请求，不看实际用量。
-misconceptions.no-request-is-no-load.belief:
-  source: zhnw6p
-  linted: 42tfmn
-  text: 没有资源请求的 Pod 对调度没有影响。
-misconceptions.no-request-is-no-load.truth:
-  source: mh39ih
-  linted: jiki94
-  text: 它不预留 CPU 和内存，但在资源打分时，每个容器都按 100m CPU 和 200 MiB 内存计算。
 misconceptions.every-node-is-scored.belief:
   source: kgxzcw
   linted: 2mtqrz
@@ -2517,14 +2509,6 @@ misconceptions.least-load-breaks-ties.truth:
   source: 9aqvzn
   linted: o0e083
   text: 资源请求已经计入得分，用量则不予考虑。平局时随机选择。
-misconceptions.spreading-is-guaranteed.belief:
-  source: t7jus9
-  linted: jv8pah
-  text: 只要节点够多，副本就绝不会共用节点。
-misconceptions.spreading-is-guaranteed.truth:
-  source: sqmc85
-  linted: zaq5ox
-  text: 默认的分散机制只影响得分。要确保副本分开，得使用硬性规则。
 misconceptions.preference-is-a-guarantee.belief:
   source: 5bh5w2
   linted: 6vmkdo
@@ -2581,14 +2565,6 @@ misconceptions.starts-containers.truth:
   source: 34h8hd
   linted: 142g61
   text: 它只负责选择节点。容器是 kubelet 让容器运行时启动的。
-misconceptions.reads-etcd.belief:
-  source: 6mrztk
-  linted: acax6l
-  text: 调度器和 kubelet 会读取 etcd。
-misconceptions.reads-etcd.truth:
-  source: 2hyo2y
-  linted: z32btu
-  text: 只有 API 服务器会访问 etcd，其他组件都通过 API 服务器读写。
 misconceptions.looks-after-pods.belief:
   source: y9t2ft
   linted: 7kslab

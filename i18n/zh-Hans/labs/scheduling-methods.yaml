@@ -790,30 +790,6 @@ misconceptions.dynamic-by-default.truth:
   source: of8ns5
   linted: o23cln
   text: 默认组件都不会按用量重新平衡 Pod，Pod 也永远不会更换节点。
-misconceptions.use-never-counts.belief:
-  source: sazyes
-  linted: 75tyn9
-  text: 任何调度器都无法考虑实际用量。
-misconceptions.use-never-counts.truth:
-  source: 45dyru
-  linted: i2s89w
-  text: 带有负载感知插件的调度器就可以，只是默认调度器没有这种插件。
-misconceptions.use-is-known-at-once.belief:
-  source: 6awx0l
-  linted: pgqunf
-  text: 负载感知调度器能立即看到每个新 Pod 的用量。
-misconceptions.use-is-known-at-once.truth:
-  source: itigpw
-  linted: sc7b8o
-  text: 它看到的是最近一次测量的结果，所以同时到来的几个繁忙 Pod 可能落在同一个节点上。
-misconceptions.descheduler-sees-use.belief:
-  source: 585mfg
-  linted: irhb4f
-  text: 重调度器会从最繁忙的节点上驱逐 Pod。
-misconceptions.descheduler-sees-use.truth:
-  source: w2ubr5
-  linted: kru4uc
-  text: 除非策略要求按用量衡量，否则它和调度器一样，统计的是资源请求。
 misconceptions.descheduler-places.belief:
   source: bqke1k
   linted: sfx4cx
@@ -894,14 +870,6 @@ misconceptions.equals-preempt.truth:
   source: lohmu9
   linted: d2uusi
   text: 只有优先级更低的 Pod 才会被抢占。
-misconceptions.fewest-victims-first.belief:
-  source: zieutb
-  linted: ard7j0
-  text: 抢占会选择需要删除的 Pod 最少的节点。
-misconceptions.fewest-victims-first.truth:
-  source: ny0bz3
-  linted: pmxr11
-  text: 调度器先考虑干扰预算和被抢占 Pod 的优先级，然后才考虑数量。
 misconceptions.preemption-clears-the-node.belief:
   source: viyayx
   linted: mn4bj3

@@ -550,14 +550,6 @@ misconceptions.needs-a-new-pod.truth:
   source: ixqiar
   linted: eyakjd
   text: 每次启动容器时，kubelet 都会设置变量，所以在同一个 Pod 里重启就够了。
-misconceptions.order-matters-for-names.belief:
-  source: ulr763
-  linted: j0ahls
-  text: Pod 只能找到比自己更早创建的 Service。
-misconceptions.order-matters-for-names.truth:
-  source: afr6a3
-  linted: w2e6mu
-  text: 受这个限制的是变量。DNS 返回的是查询那一刻存在的 Service。
 misconceptions.short-name-everywhere.belief:
   source: jdt5vd
   linted: blnhqj
@@ -582,22 +574,6 @@ misconceptions.connections-need-the-service.truth:
   source: an49kn
   linted: aajx0h
   text: 内核记得每条已建立的 TCP 连接通往哪里，只有新连接才会用到 Service 的规则。
-misconceptions.address-returns.belief:
-  source: 7iruhq
-  linted: 2zijw7
-  text: Service 重建后会拿回原来的地址。
-misconceptions.address-returns.truth:
-  source: 4jo7hm
-  linted: z65un4
-  text: 它会分到任意一个空闲地址，除非清单里设置了 clusterIP。
-misconceptions.address-can-change.belief:
-  source: 3q7faz
-  linted: 8upmj0
-  text: Service 的 ClusterIP 可以修改。
-misconceptions.address-can-change.truth:
-  source: u5b2jc
-  linted: jry7n2
-  text: 这个字段不可变。要换地址，就得重建 Service。
 misconceptions.names-never-age.belief:
   source: 1lmmut
   linted: 94ftxf
@@ -638,11 +614,3 @@ misconceptions.rest-follows.truth:
   source: k0iyk2
   linted: qcbshu
   text: 服务器不保存状态，由客户端通过 TCP 把整个查询重发一遍。
-misconceptions.header-is-free.belief:
-  source: s1h2ms
-  linted: y3mhdn
-  text: 响应的 512 字节全都可以用来存放地址。
-misconceptions.header-is-free.truth:
-  source: 226jy3
-  linted: u6och3
-  text: 头部和问题部分也要计入这个上限。

@@ -2114,14 +2114,6 @@ misconceptions.object-goes-first.truth:
   source: biuztz
   linted: 5wyhw4
   text: 普通的删除只是设置 deletionTimestamp。容器退出后，kubelet 才移除对象。
-misconceptions.all-at-once.belief:
-  source: 5ufb82
-  linted: zl3vx2
-  text: Pod 的所有容器同时收到 SIGTERM。
-misconceptions.all-at-once.truth:
-  source: iesrg6
-  linted: aci9mu
-  text: 只有普通容器同时收到。原生边车容器排在它们之后，顺序与启动时相反。
 misconceptions.same-order-as-start.belief:
   source: o3p2ss
   linted: 4bo1vw
@@ -2130,14 +2122,6 @@ misconceptions.same-order-as-start.truth:
   source: xem15q
   linted: stj7i9
   text: 它们在应用之后停止，顺序与启动时相反。
-misconceptions.sidecars-have-their-own-grace.belief:
-  source: hmqdga
-  linted: 3sa89x
-  text: 每个边车容器都有自己的宽限期。
-misconceptions.sidecars-have-their-own-grace.truth:
-  source: 2csvln
-  linted: pq9tvo
-  text: 整个 Pod 只有一个宽限期。边车容器只能用剩下的时间，但至少有 2 秒。
 misconceptions.terminating-gets-nothing.belief:
   source: j9ygzn
   linted: oeah5a

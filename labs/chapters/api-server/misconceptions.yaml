@@ -42,10 +42,6 @@ version-per-object:
   claims: [004-19]
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/
   counterexample: api-server-versions
-watch-needs-no-list:
-  claims: [004-39]
-  source: https://kubernetes.io/docs/reference/using-api/api-concepts/
-  counterexample: api-server-watch-old
 watch-forgets-at-once:
   claims: [004-39]
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/

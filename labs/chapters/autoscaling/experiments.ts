@@ -92,22 +92,6 @@ function withoutRequests(): string {
   return replicas < 3 ? "shrinks" : "stays";
 }
 
-function replicasWithPendingPod(): number {
-  return replicasOf(runWithHpa({ replicas: 2, container: ", ports: [{ containerPort: 9000, hostPort: 9000 }]" }));
-}
-
-function largestMetric(): number {
-  const memory =
-    "{ type: Resource, resource: { name: memory, target: { type: Utilization, averageUtilization: 50 } } }";
-  const pods = {
-    replicas: 2,
-    uses: 50,
-    requests: "cpu: 100m, memory: 50Mi",
-    container: ', env: [{ name: MEMORY_MB, value: "50" }]',
-  };
-  return replicasOf(runWithHpa(pods, hpa(`${CPU_AT_HALF}, ${memory}`)));
-}
-
 function withoutMetricsServer(): string {
   const world = runWithHpa({}, hpa(), {});
   return printedBy(world, "kubectl get hpa web --no-headers").includes("<unknown>") ? "unknown" : "known";
@@ -215,8 +199,6 @@ export const experiments: Experiments = {
   "autoscaling-within-a-tenth": () => replicasForUsage({ uses: 54 }),
   "autoscaling-shrinks": scaleDownTiming,
   "autoscaling-without-requests": withoutRequests,
-  "autoscaling-one-pod-waits": replicasWithPendingPod,
-  "autoscaling-largest-metric": largestMetric,
   "autoscaling-without-metrics-server": withoutMetricsServer,
   "autoscaling-daemon-set": daemonSet,
   "autoscaling-waiting-worker": waitingWorker,

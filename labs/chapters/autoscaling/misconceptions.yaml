@@ -14,14 +14,6 @@ use-alone-counts:
   claims: [002-37]
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
   counterexample: autoscaling-without-requests
-waiting-pods-work:
-  claims: [002-37]
-  source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
-  counterexample: autoscaling-one-pod-waits
-one-metric-decides:
-  claims: [002-37]
-  source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
-  counterexample: autoscaling-largest-metric
 always-enough:
   claims: [002-46]
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/

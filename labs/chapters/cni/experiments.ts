@@ -1,12 +1,28 @@
 import { exec, type World } from "@workbook/engine";
-import { type Experiments, type LabNamed, startFile } from "../../model/experiment.ts";
+import type { Experiments } from "../../model/experiment.ts";
 import { afterCommands, linesSince, printedBy, worldOf } from "../../authoring/small-world.ts";
 import { PODS_CONFLIST } from "../../checks/network/conflist.ts";
-import type { Values } from "../../model/phrase.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
 
 const CONFIG_DIR = "/etc/cni/net.d";
+
+const DEFAULT_ROUTE = [{ dst: "0.0.0.0/0" }];
+const ON_THE_NODES_NETWORK = { type: "host-local", subnet: "192.168.64.0/24", rangeStart: "192.168.64.200" };
+
+/** The settings with which each plugin is called. */
+const SETTINGS = {
+  bridge: {
+    bridge: "cni1",
+    isGateway: true,
+    ipam: { type: "host-local", subnet: "10.31.0.0/24", routes: DEFAULT_ROUTE },
+  },
+  ipvlan: { master: "eth0", ipam: ON_THE_NODES_NETWORK },
+  macvlan: { master: "eth0", ipam: ON_THE_NODES_NETWORK },
+  vlan: { master: "eth0", vlanId: 100, ipam: { type: "host-local", subnet: "10.33.0.0/24", routes: DEFAULT_ROUTE } },
+};
+
+type Plugin = keyof typeof SETTINGS;
 
 function onNode(line: string): string {
   return `ssh worker-1 '${line}'`;
@@ -44,24 +60,29 @@ function bridgeCaller(): string {
 }
 
 /** Calls `bridge` with and without its `ipam` section to see which plugin assigns the address. */
-function addressAssigner(_: Values, lab: LabNamed): string {
-  const config = startFile(lab("six-plugins"), "bridge.json");
-  const withoutIpam = config.replace(/"ipam": \{[^]*?\n {2}\}/, '"ipam": {}');
-  const hasAddress = (text: string): boolean =>
-    printedBy(worldOf([{ name: "worker-1" }]), cniAddCommand("bridge", text)).includes('"address"');
-  return hasAddress(config) && !hasAddress(withoutIpam) ? "host-local" : "bridge";
+function addressAssigner(): string {
+  const hasAddress = (changes: object): boolean =>
+    printedBy(worldOf([{ name: "worker-1" }]), cniAddCommand("bridge", changes)).includes('"address"');
+  return hasAddress({}) && !hasAddress({ ipam: {} }) ? "host-local" : "bridge";
 }
 
 /** Calls a plugin as a container runtime does, for a namespace `box`. */
-function cniAddCommand(plugin: string, config: string): string {
+function cniAddCommand(plugin: Plugin, changes: object = {}): string {
+  const config = JSON.stringify({
+    cniVersion: "1.0.0",
+    name: `try-${plugin}`,
+    type: plugin,
+    ...SETTINGS[plugin],
+    ...changes,
+  });
   const environment =
     "CNI_COMMAND=ADD CNI_CONTAINERID=box CNI_NETNS=/run/netns/box CNI_IFNAME=eth0 CNI_PATH=/opt/cni/bin";
-  return `ssh worker-1 'ip netns add box; ${environment} /opt/cni/bin/${plugin}' <<'END'\n${config}END`;
+  return `ssh worker-1 'ip netns add box; ${environment} /opt/cni/bin/${plugin}' <<'END'\n${config}\nEND`;
 }
 
-function runCniAdd(lab: LabNamed, plugin: string): World {
+function runCniAdd(plugin: Plugin): World {
   const nodes = [{ name: "worker-1" }, { name: "worker-2" }];
-  return exec(worldOf(nodes), cniAddCommand(plugin, startFile(lab("six-plugins"), `${plugin}.json`))).world;
+  return exec(worldOf(nodes), cniAddCommand(plugin)).world;
 }
 
 function canPingBox(world: World, from: string): boolean {
@@ -69,24 +90,14 @@ function canPingBox(world: World, from: string): boolean {
   return exec(world, `ssh ${from} ping -c 1 -W 1 ${ip}`).exitCode === 0;
 }
 
-function macvlanReachability(_: Values, lab: LabNamed): string {
-  const world = runCniAdd(lab, "macvlan");
+function macvlanReachability(): string {
+  const world = runCniAdd("macvlan");
   if (!canPingBox(world, "worker-2")) return "nobody";
   return canPingBox(world, "worker-1") ? "both" : "other-machine";
 }
 
-function vlanReachability(_: Values, lab: LabNamed): string {
-  return canPingBox(runCniAdd(lab, "vlan"), "worker-2") ? "answered" : "silent";
-}
-
-function bridgeReachability(_: Values, lab: LabNamed): string {
-  return canPingBox(runCniAdd(lab, "bridge"), "worker-2") ? "answered" : "silent";
-}
-
-function ipvlanMac(_: Values, lab: LabNamed): string {
-  const world = runCniAdd(lab, "ipvlan");
-  const macOf = (line: string): string => /link\/ether (\S+)/.exec(printedBy(world, onNode(line)))?.[1] ?? "";
-  return macOf("ip -n box link") === macOf("ip link show eth0") ? "same" : "own";
+function bridgeReachability(): string {
+  return canPingBox(runCniAdd("bridge"), "worker-2") ? "answered" : "silent";
 }
 
 function bandwidth(): string {
@@ -96,12 +107,12 @@ function bandwidth(): string {
 }
 
 /** The plugin's result has no DNS settings, yet the Pod resolves a Service name. */
-function nameResolver(_: Values, lab: LabNamed): string {
+function nameResolver(): string {
   const world = afterCommands(withPodsNetwork(), ...runPodCommands("a"));
   const isFound = exec(world, "kubectl exec a -- nslookup kubernetes.default.svc.cluster.local").exitCode === 0;
   if (!isFound) return "plugin";
   const node = worldOf([{ name: "worker-1" }]);
-  const result = printedBy(node, cniAddCommand("bridge", startFile(lab("six-plugins"), "bridge.json")));
+  const result = printedBy(node, cniAddCommand("bridge"));
   return result.includes('"dns": {}') ? "cluster-dns" : "plugin";
 }
 
@@ -110,9 +121,7 @@ export const experiments: Experiments = {
   "cni-who-calls": bridgeCaller,
   "cni-who-assigns": addressAssigner,
   "cni-past-the-node": macvlanReachability,
-  "cni-tagged": vlanReachability,
   "cni-unknown-range": bridgeReachability,
-  "cni-same-mac": ipvlanMac,
   "cni-bandwidth": bandwidth,
   "cni-names": nameResolver,
 };

@@ -10,10 +10,6 @@ next-file-helps:
   claims: [000-53]
   source: https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/
   counterexample: cni-broken-file
-address-comes-first:
-  claims: [000-87]
-  source: https://github.com/containernetworking/cni/blob/main/SPEC.md
-  counterexample: cni-order
 plugins-stand-alone:
   claims: [000-56]
   source: https://github.com/containernetworking/cni/blob/main/SPEC.md
@@ -22,10 +18,6 @@ bridge-gives-addresses:
   claims: [000-87]
   source: https://www.cni.dev/plugins/current/main/bridge/
   counterexample: cni-who-assigns
-containers-get-addresses:
-  claims: [002-14]
-  source: https://kubernetes.io/docs/concepts/architecture/cri/
-  counterexample: cni-order
 kubelet-calls:
   claims: [003-11]
   source: https://kubernetes.io/docs/concepts/architecture/cri/
@@ -42,10 +34,6 @@ the-limit-is-max-pods:
   claims: [000-55]
   source: https://www.cni.dev/plugins/current/ipam/host-local/
   counterexample: cni-pool-size
-every-interface-has-a-mac:
-  claims: [000-57]
-  source: https://www.cni.dev/plugins/current/main/ipvlan/
-  counterexample: cni-same-mac
 macvlan-reaches-its-node:
   claims: [000-57]
   source: https://www.cni.dev/plugins/current/main/macvlan/
@@ -54,10 +42,6 @@ every-machine-knows-the-range:
   claims: [001-18]
   source: https://www.cni.dev/plugins/current/main/bridge/
   counterexample: cni-unknown-range
-vlan-is-the-lan:
-  claims: [000-57]
-  source: https://www.cni.dev/plugins/current/main/vlan/
-  counterexample: cni-tagged
 cgroup-limits-bandwidth:
   claims: [001-30]
   source: https://www.cni.dev/plugins/current/meta/bandwidth/

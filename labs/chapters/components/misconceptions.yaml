@@ -10,10 +10,6 @@ controllers-place-pods:
   claims: [000-10]
   source: https://kubernetes.io/docs/concepts/architecture/controller/
   counterexample: components-controllers-dead
-kubelet-replaces-pods:
-  claims: [000-10, 000-15]
-  source: https://kubernetes.io/docs/concepts/architecture/controller/
-  counterexample: goal-who-replaces
 controllers-talk-to-each-other:
   claims: [004-11]
   source: https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/

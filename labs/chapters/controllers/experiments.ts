@@ -65,10 +65,6 @@ function scaleWhileControllerDown({ meanwhile: interimReplicas = 6, wish: finalR
   );
 }
 
-function whileControllerDown(): string {
-  return podNamesOf(advance(scaleWhileControllerDown(), { for: MINUTE }), "herd").length === 3 ? "waits" : "heals";
-}
-
 function createdAfterReturn(facts: Values): number {
   const stopped = scaleWhileControllerDown(facts);
   const since = stopped.simulation.trace?.line.id ?? 0;
@@ -198,7 +194,6 @@ function idleController(): string {
 export const experiments: Experiments = {
   "controllers-drift-afterwards": driftAfterwards,
   "controllers-reaction": reactionTime,
-  "controllers-while-away": whileControllerDown,
   "controllers-created-after-return": createdAfterReturn,
   "controllers-orphan": relabelPod,
   "controllers-stray": createMatchingPod,

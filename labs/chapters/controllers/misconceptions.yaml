@@ -10,10 +10,6 @@ busy-while-nothing-happens:
   claims: [002-78, 004-54]
   source: https://kubernetes.io/docs/concepts/architecture/controller/
   counterexample: controllers-quiet
-objects-heal-themselves:
-  claims: [001-17, 002-79]
-  source: https://kubernetes.io/docs/concepts/architecture/controller/
-  counterexample: controllers-while-away
 replays-events:
   claims: [003-07]
   source: https://kubernetes.io/docs/concepts/architecture/controller/

@@ -4,9 +4,6 @@ import { advance, exec, inject } from "../../checks/unrecorded.ts";
 
 /** Builds worlds in which one etcd cluster spans three data centers in two cities. */
 
-/** The first two are in city A, a millisecond apart. The third is in city B. */
-export const DATA_CENTERS = ["centre-1", "centre-2", "centre-3"] as const;
-
 /** The number of etcd members in each data center. */
 export type EtcdPlacement = readonly [first: number, second: number, third: number];
 

@@ -48,12 +48,6 @@ export function downSeconds(world: World): number {
   return Math.ceil((lastFailureAt - firstFailureAt) / SECOND);
 }
 
-/** Whether the customer was served all through the last half minute. */
-export function isServed(world: World): boolean {
-  const { requests = 0, lastFailureAt = 0 } = trafficOf(world, CUSTOMER) ?? {};
-  return requests > 0 && lastFailureAt < world.simulation.now - 30 * SECOND;
-}
-
 /** Returns the seconds of acknowledged orders that the replica lacks. */
 export function lostSeconds(world: World): number {
   return (recoveryOf(world, DATABASE)?.pointMillis ?? Number.NaN) / SECOND;

@@ -9,7 +9,7 @@ import {
   type World,
   writeFile,
 } from "@workbook/engine";
-import { type Experiments, type LabNamed, startFile } from "../../model/experiment.ts";
+import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { linesSince, MINUTE, printedBy, SECOND } from "../../authoring/small-world.ts";
 import { GRADED_CONTROLLERS } from "../../grading/stage.ts";
@@ -116,8 +116,27 @@ function afterRestore(): string {
 
 const [ORDERS] = twoCities.databases ?? [];
 
+const SHOP = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec:
+      containers: [{ name: web, image: "workbook.example/web-app:1.0", ports: [{ containerPort: 8080 }] }]
+---
+apiVersion: v1
+kind: Service
+metadata: { name: shop }
+spec:
+  selector: { app: shop }
+  ports: [{ port: 80, targetPort: 8080 }]
+`;
+
 /** Runs the shop in both cities until it settles. `changes` overrides the DNS names or the databases. */
-function withShops(lab: LabNamed, changes: Pick<Topology, "databases" | "names"> = {}): World {
+function withShops(changes: Pick<Topology, "databases" | "names"> = {}): World {
   const minimal = {
     controllers: GRADED_CONTROLLERS,
     heartbeats: "once",
@@ -125,7 +144,7 @@ function withShops(lab: LabNamed, changes: Pick<Topology, "databases" | "names">
     bootstrap: "minimal",
   } as const;
   const up = boot({ ...twoCities, ...minimal, ...changes }, { seed: 4 });
-  const withManifest = writeFile(up, `${HOME}shop.yaml`, startFile(lab("city-down"), "shop.yaml"));
+  const withManifest = writeFile(up, `${HOME}shop.yaml`, SHOP);
   const lines = ["kubectl apply -f shop.yaml", `kubectl apply -f shop.yaml --context kubernetes-admin@${CITY_B}`];
   return advance(
     lines.reduce((world, line) => exec(world, line).world, withManifest),
@@ -133,25 +152,25 @@ function withShops(lab: LabNamed, changes: Pick<Topology, "databases" | "names">
   );
 }
 
-function withOrders(lab: LabNamed, changes: Partial<DatabaseSpec>): World {
-  return withShops(lab, { databases: ORDERS === undefined ? [] : [{ ...ORDERS, ...changes }] });
+function withOrders(changes: Partial<DatabaseSpec>): World {
+  return withShops({ databases: ORDERS === undefined ? [] : [{ ...ORDERS, ...changes }] });
 }
 
 /** Returns the seconds of acknowledged orders that are lost when a lagging replica is promoted. */
-function dataLossSeconds({ lag = 8 }: Values, lab: LabNamed): number {
-  const world = advance(withOrders(lab, { lagMillis: Number(lag) * SECOND }), { for: MINUTE });
+function dataLossSeconds({ lag = 8 }: Values): number {
+  const world = advance(withOrders({ lagMillis: Number(lag) * SECOND }), { for: MINUTE });
   const afterOutage = advance(inject(world, OUTAGE), { for: MINUTE });
   return lostSeconds(advance(inject(afterOutage, PROMOTE), { for: 10 * SECOND }));
 }
 
-function withoutFence(_: Values, lab: LabNamed): string {
-  return runRunbook(withShops(lab), ["promote", "switch", "fence"]).splitOrders > 0 ? "both" : "new-one";
+function withoutFence(): string {
+  return runRunbook(withShops(), ["promote", "switch", "fence"]).splitOrders > 0 ? "both" : "new-one";
 }
 
 /** Returns how long a cached DNS answer keeps sending a customer to the failed city. */
-function staleDnsSeconds({ ttl = 60 }: Values, lab: LabNamed): number {
+function staleDnsSeconds({ ttl = 60 }: Values): number {
   const names = [{ name: SHOP_DNS_NAME, ttlSeconds: Number(ttl) }];
-  const serving = advance(inject(withShops(lab, { names }), pointDnsAt()), { for: SECOND });
+  const serving = advance(inject(withShops({ names }), pointDnsAt()), { for: SECOND });
   const afterOutage = advance([customerTraffic(), OUTAGE].reduce(inject, serving), { for: SECOND / 10 });
   return downSeconds(advance(inject(afterOutage, pointDnsAt(CITY_B)), { for: (Number(ttl) + 10) * SECOND }));
 }
@@ -165,16 +184,16 @@ function afterPartitionHeals(): string {
 }
 
 /** Cuts the link to a synchronous replica and checks whether orders are still acknowledged. */
-function syncReplicaCutOff(_: Values, lab: LabNamed): string {
+function syncReplicaCutOff(): string {
   const cutLink: Fault = { kind: "cut-sites", id: "line", between: ["centre-1", "centre-3"] };
-  const cut = advance(inject(withOrders(lab, { mode: "sync", lagMillis: 0 }), cutLink), { for: SECOND });
+  const cut = advance(inject(withOrders({ mode: "sync", lagMillis: 0 }), cutLink), { for: SECOND });
   const later = advance(cut, { for: 10 * SECOND });
   return linesSince(cut, later).some(({ reason }) => reason === "DatabaseAcknowledged") ? "taken" : "waiting";
 }
 
 /** Compares the data loss (RPO) with the downtime (RTO). */
-function compareRpoAndRto(_: Values, lab: LabNamed): string {
-  return dataLossSeconds({ lag: 8 }, lab) === staleDnsSeconds({ ttl: 60 }, lab) ? "same" : "differ";
+function compareRpoAndRto(): string {
+  return dataLossSeconds({ lag: 8 }) === staleDnsSeconds({ ttl: 60 }) ? "same" : "differ";
 }
 
 /** Counts the replicas in both cities ten minutes into a partition. `replicas` must be even. */

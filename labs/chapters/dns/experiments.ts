@@ -7,6 +7,7 @@ import { clusterWithDns, COREFILE, RESOLVER, WAIT_FOR_COREDNS } from "./corefile
 import { dnsQueriesFor } from "./how-many-queries/queries.ts";
 
 import { canResolve, recordsOf } from "./look-up.ts";
+import { SHOP_SERVICES } from "./shop-services.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
 
@@ -14,37 +15,34 @@ const NODES = [{ name: "worker-1" }];
 const CLIENT = "kubectl run client --image=curlimages/curl:8.16.0 --command -- sleep 100000";
 const ZONE = "shop.svc.cluster.local";
 
-/** The Services and endpoints of the first lab, plus a client Pod. */
-function withShopServices(lab: LabNamed): World {
-  const manifest = ["services.yaml", "endpoints.yaml"]
-    .map((file) => startFile(lab("write-the-zone"), file))
-    .join("---\n");
-  return advance(afterCommands(withManifest(worldOf(NODES), manifest), CLIENT), { for: 10 * SECOND });
+/** The Services of the namespace `shop`, and a client Pod. */
+function withShopServices(): World {
+  return advance(afterCommands(withManifest(worldOf(NODES), SHOP_SERVICES), CLIENT), { for: 10 * SECOND });
 }
 
-function resolvesTo(lab: LabNamed, name: string): string {
-  const [first = ""] = recordsOf(withShopServices(lab), `${name}.${ZONE}`);
+function resolvesTo(name: string): string {
+  const [first = ""] = recordsOf(withShopServices(), `${name}.${ZONE}`);
   if (first === "") return "nothing";
   return first.startsWith("10.96.") ? "cluster-ip" : "pods";
 }
 
-function unnamedPort(_: Values, lab: LabNamed): string {
-  return recordsOf(withShopServices(lab), `_smtp._tcp.mail.${ZONE}`, "SRV").length === 0 ? "named" : "all";
+function unnamedPort(): string {
+  return recordsOf(withShopServices(), `_smtp._tcp.mail.${ZONE}`, "SRV").length === 0 ? "named" : "all";
 }
 
-function missingRecord(_: Values, lab: LabNamed): string {
-  const { stdout } = exec(withShopServices(lab), `kubectl exec client -- dig web.${ZONE} AAAA`);
+function missingRecord(): string {
+  const { stdout } = exec(withShopServices(), `kubectl exec client -- dig web.${ZONE} AAAA`);
   return stdout.includes("NXDOMAIN") ? "no-name" : "no-record";
 }
 
-function podName(_: Values, lab: LabNamed): string {
-  return canResolve(withShopServices(lab), "client", "client.default.svc.cluster.local") ? "found" : "unknown";
+function podName(): string {
+  return canResolve(withShopServices(), "client", "client.default.svc.cluster.local") ? "found" : "unknown";
 }
 
 /** Looks up a Service before and after it is created. */
-function newService(_: Values, lab: LabNamed): string {
+function newService(): string {
   const name = "late.default.svc.cluster.local";
-  const before = exec(withShopServices(lab), `kubectl exec client -- nslookup ${name}`).world;
+  const before = exec(withShopServices(), `kubectl exec client -- nslookup ${name}`).world;
   return canResolve(afterCommands(before, "kubectl create service clusterip late --tcp=80"), "client", name)
     ? "at-once"
     : "later";
@@ -81,8 +79,8 @@ function resolvConfWriter(): string {
 const EDIT_RESOLV_CONF = "kubectl exec client -- sh -c 'echo nameserver 192.0.2.1 > /etc/resolv.conf'";
 
 /** Edits /etc/resolv.conf in a Pod, then recreates the Pod. */
-function editResolvConf(_: Values, lab: LabNamed): string {
-  const written = afterCommands(withShopServices(lab), EDIT_RESOLV_CONF, "kubectl delete pod client --now", CLIENT);
+function editResolvConf(): string {
+  const written = afterCommands(withShopServices(), EDIT_RESOLV_CONF, "kubectl delete pod client --now", CLIENT);
   const text = printedBy(advance(written, { for: 10 * SECOND }), "kubectl exec client -- cat /etc/resolv.conf");
   return text.includes("192.0.2.1") ? "stays" : "gone";
 }
@@ -117,8 +115,8 @@ function recordSource(_: Values, lab: LabNamed): string {
 }
 
 export const experiments: Experiments = {
-  "dns-cluster-ip": (_, lab) => resolvesTo(lab, "web"),
-  "dns-nobody-ready": (_, lab) => resolvesTo(lab, "lazy"),
+  "dns-cluster-ip": () => resolvesTo("web"),
+  "dns-nobody-ready": () => resolvesTo("lazy"),
   "dns-unnamed-port": unnamedPort,
   "dns-missing-record": missingRecord,
   "dns-pod-name": podName,

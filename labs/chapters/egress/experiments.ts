@@ -68,15 +68,6 @@ function countSourceAddresses(): number {
   return new Set(pods.map((pod) => printedBy(world, `kubectl exec ${pod} -- curl -s -m 2 ${PARTNER}`))).size;
 }
 
-/** Calls an on-premises server over a private link. */
-function sourceOnPrivateLink(): string {
-  const { outside = [], ...rest } = cloudTopology(1, { withAddress: 1 });
-  const office = { name: "office", ip: "10.9.0.7", ports: [80], tellsCaller: true } as const;
-  const world = withClients({ ...rest, outside: [...outside, office] });
-  const source = printedBy(world, `kubectl exec client -- curl -s -m 2 ${office.ip}`);
-  return source === podAt(world, "client").status?.podIP ? "pod" : "node";
-}
-
 function repliesPassFirewall(): string {
   const closed = afterCommands(
     withClients(cloudTopology(1, { withAddress: 1 })),
@@ -114,7 +105,6 @@ const BY_SHORT_NAME: Readonly<Record<string, Experiment>> = {
   "way-back": replyTranslation,
   "private-node": privateNode,
   addresses: countSourceAddresses,
-  "private-line": sourceOnPrivateLink,
   "answers-get-in": repliesPassFirewall,
   "few-ports": portExhaustion,
   "between-pods": betweenPods,

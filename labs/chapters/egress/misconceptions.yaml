@@ -34,10 +34,6 @@ silence-is-a-firewall:
   claims: [003-118]
   source: https://man7.org/linux/man-pages/man8/iptables-extensions.8.html
   counterexample: egress-few-ports
-always-translated:
-  claims: [000-88]
-  source: https://kubernetes.io/docs/tasks/administer-cluster/ip-masq-agent/
-  counterexample: egress-private-line
 cluster-has-one-address:
   claims: [003-122]
   source: https://kubernetes.io/docs/tasks/administer-cluster/ip-masq-agent/

@@ -2,7 +2,6 @@ import { advance, exec, inject, majorityOf } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { printedBy, SECOND } from "../../authoring/small-world.ts";
-import { writeOutcome, electionWinner } from "./leader-crash.ts";
 import { leaderOf, withMembers, writeConfigMap } from "./members.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
@@ -33,10 +32,6 @@ function staleWrite(): string {
   return exec(modified, "kubectl replace -f kept.yaml").exitCode === 0 ? "overwrites" : "conflict";
 }
 
-function leaderOnlyWrite(): string {
-  return writeOutcome("leader-only");
-}
-
 /** Whether a write is taken half a second after the leader has died. */
 function rightAfterTheCrash(): string {
   const before = withMembers(3);
@@ -62,19 +57,9 @@ function keysInEtcd(): string {
   return keys.every((key) => key.startsWith("/registry/")) ? "api-objects" : "also-others";
 }
 
-function serviceKey(): string {
-  const world = exec(withMembers(1), "kubectl create service clusterip web --tcp=80:80").world;
-  const found = printedBy(world, "etcdctl get /registry/services/specs/default/web --keys-only");
-  return found.startsWith("/registry/services/specs/") ? "own-layout" : "like-the-url";
-}
-
 function v2Api(): string {
   const { stdout, stderr } = exec(withMembers(1), "ETCDCTL_API=2 etcdctl ls /");
   return `${stdout}${stderr}`.includes("unknown command") ? "refused" : "lists";
-}
-
-function leaderAfterElection(): string {
-  return electionWinner();
 }
 
 export const experiments: Experiments = {
@@ -82,11 +67,8 @@ export const experiments: Experiments = {
   "etcd-more-members": moreMembers,
   "etcd-quorum": quorumOf,
   "etcd-stale-write": staleWrite,
-  "etcd-leader-only": leaderOnlyWrite,
   "etcd-after-the-crash": rightAfterTheCrash,
   "etcd-old-leader": oldLeader,
   "etcd-keys": keysInEtcd,
-  "etcd-service-key": serviceKey,
   "etcd-version-two": v2Api,
-  "etcd-who-leads": leaderAfterElection,
 };

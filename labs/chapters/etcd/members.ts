@@ -1,8 +1,8 @@
 // Builds and disrupts clusters with several etcd members, for this chapter's labs and its quiz's experiments.
-import { boot, type Fault, objectAt, trace, type TraceLine, type World } from "@workbook/engine";
-import { linesSince, SECOND } from "../../authoring/small-world.ts";
+import { boot, trace, type TraceLine, type World } from "@workbook/engine";
+import { SECOND } from "../../authoring/small-world.ts";
 import { stop } from "../../authoring/steps.ts";
-import { advance, exec, inject } from "../../checks/unrecorded.ts";
+import { advance, exec } from "../../checks/unrecorded.ts";
 import type { Step } from "../../scenario/step.ts";
 
 /** `etcd-1`, `etcd-2` … */
@@ -34,27 +34,6 @@ function electionsIn(lines: readonly TraceLine[]): readonly Election[] {
     .map((line) => ({ member: String(line.facts?.["member"]), at: line.at }));
 }
 
-/** The first new leader since an earlier moment of the same world. */
-export function newLeader(before: World, after: World): Election | undefined {
-  return electionsIn(linesSince(before, after))[0];
-}
-
-function killFault(member: string): Fault {
-  return { kind: "kill", process: `${member}/etcd` };
-}
-
-/** Kills the members and gives the others time to elect a leader. */
-export function killMembers(world: World, members: readonly string[]): World {
-  return advance(members.map(killFault).reduce(inject, world), { for: 10 * SECOND });
-}
-
-/** Returns the followers, then the leader: the default order in which members are killed. */
-export function followersFirst(world: World, count: number): readonly string[] {
-  const leader = leaderOf(world);
-  const all = memberNames(count);
-  return [...all.filter((member) => member !== leader), leader];
-}
-
 interface WriteResult {
   readonly world: World;
   readonly isWritten: boolean;
@@ -64,11 +43,6 @@ interface WriteResult {
 export function writeConfigMap(world: World, name: string): WriteResult {
   const { world: after, exitCode } = exec(world, `kubectl create configmap ${name}`);
   return { world: after, isWritten: exitCode === 0 };
-}
-
-/** Whether the ConfigMap exists. */
-export function isStored(world: World, name: string): boolean {
-  return objectAt(world, { plural: "configmaps", namespace: "default", name }) !== undefined;
 }
 
 /** A step of a test run that stops the members. */

@@ -34,18 +34,6 @@ old-leader-returns:
   claims: [000-25]
   source: https://raft.github.io/raft.pdf
   counterexample: etcd-old-leader
-biggest-log-wins:
-  claims: [000-25]
-  source: https://raft.github.io/raft.pdf
-  counterexample: etcd-who-leads
-anyone-may-lead:
-  claims: [000-25]
-  source: https://raft.github.io/raft.pdf
-  counterexample: etcd-who-leads
-uncommitted-is-safe:
-  claims: [000-25]
-  source: https://raft.github.io/raft.pdf
-  counterexample: etcd-leader-only
 leader-holds-the-data:
   claims: [000-25]
   source: https://raft.github.io/raft.pdf
@@ -70,10 +58,6 @@ discovery:
   claims: [000-12, 000-21]
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   counterexample: etcd-keys
-keys-like-urls:
-  claims: [004-16]
-  source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-  counterexample: etcd-service-key
 v2-default:
   claims: [004-22, 004-23]
   source: https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/

@@ -83,26 +83,11 @@ function tlsTermination(): string {
   return stdout.includes("nginx") ? "controller" : "app";
 }
 
-/** Requests a ClusterIP Service from outside, by the hostname in its external-dns annotation. */
-function publicNameForClusterIp(): string {
-  const dns = { name: "public-dns", ip: "198.51.100.53", ports: [53], records: {} };
-  const internet = { addresses: {}, visitor: "198.51.100.20" };
-  const started = afterCommands(
-    boot({ ...OFFICE, addOns: ["external-dns"], outside: [dns], internet }, { seed: 36 }),
-    ...SHOP,
-  );
-  const line = "kubectl annotate service shop external-dns.alpha.kubernetes.io/hostname=shop.example";
-  const annotated = afterCommands(started, `kubectl patch service shop -p '{"spec":{"type":"ClusterIP"}}'`, line);
-  const { exitCode } = exec(advance(annotated, { for: 15 * SECOND }), "curl -s -m 2 http://shop.example");
-  return exitCode === 0 ? "answer" : "silence";
-}
-
 export const experiments: Experiments = {
   "in-and-out-cluster-ip": clusterIp,
   "in-and-out-node-port": nodePort,
   "in-and-out-own-protocol": ingressToTcpServer,
   "in-and-out-no-controller": noController,
-  "in-and-out-name": publicNameForClusterIp,
   "in-and-out-closed-controller": policyBlocksController,
   "in-and-out-forward": portForward,
   "in-and-out-tls": tlsTermination,

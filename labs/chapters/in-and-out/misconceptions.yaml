@@ -14,10 +14,6 @@ ingress-without-controller:
   claims: [002-03]
   source: https://kubernetes.io/docs/concepts/services-networking/ingress/
   counterexample: in-and-out-no-controller
-a-name-is-a-door:
-  claims: [002-06]
-  source: https://kubernetes.io/docs/concepts/services-networking/service/
-  counterexample: in-and-out-name
 policy-opens-doors:
   claims: [002-05]
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/

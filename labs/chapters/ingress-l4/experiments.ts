@@ -1,5 +1,5 @@
 import { advance, exec, type Topology, type World, type NodeSpec } from "@workbook/engine";
-import { type Experiments, type LabNamed, startFile } from "../../model/experiment.ts";
+import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { afterCommands, withManifest, worldOf } from "../../authoring/small-world.ts";
 import { SET_LOCAL_POLICY, distributeRequests } from "./shares.ts";
@@ -21,13 +21,29 @@ const NODES_AND_BALANCER: readonly NodeSpec[] = [
   { name: "balancer", taints: [{ key: "role", value: "balancer", effect: "NoSchedule" }] },
 ];
 
+const SHOP_ON_ONE_NODE = `apiVersion: v1
+kind: Pod
+metadata: { name: shop, labels: { app: shop } }
+spec:
+  nodeName: worker-1
+  containers: [{ name: web, image: "nginx:1.27" }]
+---
+apiVersion: v1
+kind: Service
+metadata: { name: shop }
+spec:
+  type: NodePort
+  selector: { app: shop }
+  ports: [{ port: 80, nodePort: 30080 }]
+`;
+
 /** One Pod, and a node that acts as the load balancer. */
-function withBalancerNode(lab: LabNamed): World {
-  return advance(withManifest(worldOf(NODES_AND_BALANCER), startFile(lab("wrong-node"), "shop.yaml")), { for: 8000 });
+function withBalancerNode(): World {
+  return advance(withManifest(worldOf(NODES_AND_BALANCER), SHOP_ON_ONE_NODE), { for: 8000 });
 }
 
-function replyDestination(_: Values, lab: LabNamed): string {
-  const world = withBalancerNode(lab);
+function replyDestination(): string {
+  const world = withBalancerNode();
   return addressOwner(world, addressesAt(traceNodePort(world, "worker-2"), "worker-1 eth0 out S.").destination);
 }
 
@@ -87,11 +103,6 @@ function otherNode(): string {
   return exitCode === 0 ? "answered" : "refused";
 }
 
-function loopback({ mode = "nftables" }: Values): string {
-  const world = shopOn({ "worker-1": 1 }, { ...CLOUD, proxy: { mode: String(mode) as "nftables" } });
-  return exec(world, "ssh worker-1 curl -s -m 2 http://127.0.0.1:30080/").exitCode === 0 ? "answered" : "refused";
-}
-
 /** Returns the first of these ports that the API server accepts. */
 function allowedNodePort(): string {
   const world = shopOn({ "worker-1": 1 });
@@ -119,7 +130,6 @@ export const experiments: Experiments = {
   "balancer-by-hand": patchStatusAddress,
   "balancer-listener": listener,
   "balancer-other-node": otherNode,
-  "balancer-loopback": loopback,
   "balancer-range": allowedNodePort,
   "balancer-address": nodeAddressChange,
 };

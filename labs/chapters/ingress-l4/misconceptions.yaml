@@ -38,10 +38,6 @@ only-with-a-pod:
   claims: [003-145]
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   counterexample: balancer-other-node
-every-address:
-  claims: [000-74]
-  source: https://kubernetes.io/docs/reference/networking/virtual-ips/
-  counterexample: balancer-loopback
 any-port:
   claims: [003-144]
   source: https://kubernetes.io/docs/concepts/services-networking/service/

@@ -1,11 +1,12 @@
 import { advance, exec, objectAt, type World } from "@workbook/engine";
-import { type Experiments, type LabNamed, startFile } from "../../model/experiment.ts";
+import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { afterCommands, withManifest, worldOf } from "../../authoring/small-world.ts";
 import { balancerPlanOf } from "./balancer-plan.ts";
 
 import { CLUSTER, namedServices, requestViaIngress } from "./ingress-cluster.ts";
 import { logEntryAfter } from "./access-log.ts";
+import { ALB_INGRESS, SHOP } from "./shop-manifests.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
 
@@ -43,10 +44,6 @@ function longestPathWins(): string {
   return textAt(withIngressRules(["/", "first"], ["/foo", "longest"]), "http://site.example/foo");
 }
 
-function hostFirst(): string {
-  return textAt(withIngressRules(["/foo", "path"], ["/", "host", "site.example"]), "http://site.example/foo");
-}
-
 function wildcardHost(): string {
   return textAt(withIngressRules(["/", "partners", "*.site.example"]), "http://a.b.site.example/");
 }
@@ -60,8 +57,8 @@ function countTargetGroups({ paths = 5, services = 3 }: Values): number {
   return balancerPlanOf({ metadata: { name: "site" }, spec: { rules } }).groups;
 }
 
-function countListenerRules(_: Values, lab: LabNamed): number {
-  const world = withManifest(worldOf(nodes), startFile(lab("five-steps"), "ingress.yaml"));
+function countListenerRules(): number {
+  const world = withManifest(worldOf(nodes), ALB_INGRESS);
   const ref = { group: "networking.k8s.io", plural: "ingresses", namespace: "default", name: "shop" };
   const { rules, listeners } = balancerPlanOf(objectAt(world, ref));
   return rules * listeners;
@@ -69,13 +66,9 @@ function countListenerRules(_: Values, lab: LabNamed): number {
 
 const REQUEST_SHOP = "curl -s -o /dev/null -H 'Host: shop.example' http://203.0.113.10/";
 
-function shopManifest(lab: LabNamed): string {
-  return startFile(lab("two-kinds-of-targets"), "shop.yaml");
-}
-
-function forgedForwardedFor(_: Values, lab: LabNamed): string {
+function forgedForwardedFor(): string {
   const line = `${REQUEST_SHOP} -H 'X-Forwarded-For: 10.0.0.1'`;
-  const { forwardedFor = [] } = logEntryAfter(settledWith(shopManifest(lab)), line) ?? {};
+  const { forwardedFor = [] } = logEntryAfter(settledWith(SHOP), line) ?? {};
   return forwardedFor.indexOf("10.0.0.1") === 0 && forwardedFor.length === 2 ? "last" : "first";
 }
 
@@ -83,14 +76,14 @@ function clusterIp(): string {
   return textAt(withIngressRules(["/", "works"]), "http://site.example/");
 }
 
-function nodePort(_: Values, lab: LabNamed): string {
-  const manifest = shopManifest(lab).replace(/---\napiVersion: networking[^]*/, "");
+function nodePort(): string {
+  const manifest = SHOP.replace(/---\napiVersion: networking[^]*/, "");
   const world = advance(withManifest(worldOf(nodes), manifest), { for: 8000 });
   return exec(world, "curl -s -m 2 http://worker-1:30080/").exitCode === 0 ? "reached" : "refused";
 }
 
-function noController(_: Values, lab: LabNamed): string {
-  const world = advance(withManifest(worldOf(nodes), shopManifest(lab)), { for: 8000 });
+function noController(): string {
+  const world = advance(withManifest(worldOf(nodes), SHOP), { for: 8000 });
   const address = "kubectl get ingress shop -o jsonpath={.status.loadBalancer.ingress[0].ip}";
   return exec(world, address).stdout === "" ? "nothing" : "reached";
 }
@@ -156,7 +149,6 @@ function statusAfterControllerRestart(): number {
 
 export const experiments: Experiments = {
   "ingress-longest": longestPathWins,
-  "ingress-host-first": hostFirst,
   "ingress-star": wildcardHost,
   "ingress-groups": countTargetGroups,
   "ingress-rules-in-all": countListenerRules,

@@ -6,10 +6,6 @@ prefix-is-text:
   claims: [003-161]
   source: https://kubernetes.io/docs/concepts/services-networking/ingress/
   counterexample: ingress-prefix
-path-before-host:
-  claims: [003-161]
-  source: https://kubernetes.io/docs/concepts/services-networking/ingress/
-  counterexample: ingress-host-first
 star-is-everything:
   claims: [003-161]
   source: https://kubernetes.io/docs/concepts/services-networking/ingress/

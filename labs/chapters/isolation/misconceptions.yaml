@@ -6,10 +6,6 @@ everything-has-a-namespace:
   claims: [001-10]
   source: https://kubernetes.io/docs/concepts/security/multi-tenancy/
   counterexample: isolation-shared-role
-names-are-private:
-  claims: [001-10]
-  source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
-  counterexample: isolation-without-policy
 scheduler-isolates:
   claims: [000-81]
   source: https://kubernetes.io/docs/concepts/security/multi-tenancy/

@@ -22,10 +22,6 @@ reports-all-the-time:
   claims: [000-16]
   source: https://kubernetes.io/docs/concepts/architecture/leases/
   counterexample: kubelet-quiet-writes
-missed-after-one-heartbeat:
-  claims: [000-16]
-  source: https://kubernetes.io/docs/concepts/architecture/nodes/
-  counterexample: goal-dead-node
 deletion-is-at-once:
   claims: [004-73]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/

@@ -1,4 +1,14 @@
-import { advance, boot, exec, ipvsLegs, type IpvsMode, type World } from "@workbook/engine";
+import {
+  advance,
+  type BalancingLayer,
+  boot,
+  exec,
+  ipvsLegs,
+  type IpvsMode,
+  maySplit,
+  type Sent,
+  type World,
+} from "@workbook/engine";
 import type { Experiments, LabNamed } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { afterCommands, withManifest, printedBy, SECOND } from "../../authoring/small-world.ts";
@@ -6,14 +16,15 @@ import { devicesBetween } from "./data-center.ts";
 
 /** The experiments that verify the load balancing chapter's quiz answers and misconceptions. */
 
-/** Returns the layers at which a load balancer may pick another backend than for the first request, such as `4,7`. */
-function rebalancingLayers(row: string, lab: LabNamed): string {
-  const layersByRow = lab("who-decides").calculated?.({})["anew"] as Readonly<Record<string, readonly string[]>>;
-  return (layersByRow[row] ?? []).join(",");
-}
+const LAYERS: readonly BalancingLayer[] = ["2", "3", "4", "7"];
 
-function dataCenterAnswer(question: string, lab: LabNamed): string {
-  return String(lab("racks-and-hops").calculated?.({})[question]);
+/** The first request of a client on the internet. Its frames come from the border router. */
+const FIRST_REQUEST: Sent = { hardware: "border", addresses: "198.51.100.9", ports: "40001", request: "GET /cart 1" };
+
+/** Returns the layers at which a load balancer may pick another backend than for the first request, such as `4,7`. */
+function rebalancingLayers(differences: Partial<Sent>): string {
+  const later = { ...FIRST_REQUEST, request: "GET /cart 2", ...differences };
+  return LAYERS.filter((layer) => maySplit(layer, FIRST_REQUEST, later)).join(",");
 }
 
 /** Describes the frame that carries the real server's reply on its first hop. */
@@ -77,15 +88,12 @@ function ingressWithoutController(): string {
 }
 
 export const experiments: Experiments = {
-  "load-balancing-same-connection": (_, lab) => rebalancingLayers("request", lab),
-  "load-balancing-new-client": (_, lab) => rebalancingLayers("client", lab),
+  "load-balancing-same-connection": () => rebalancingLayers({}),
+  "load-balancing-new-client": () => rebalancingLayers({ addresses: "198.51.100.77" }),
   "load-balancing-same-rack": () => devicesBetween("server-a1", "server-a2") ?? 0,
-  "load-balancing-smallest": (_, lab) => Number(dataCenterAnswer("smallest", lab)),
-  "load-balancing-cut": (_, lab) => dataCenterAnswer("left", lab),
   "load-balancing-nat-reply": () => replyFrame("nat"),
   "load-balancing-dr-reply": () => replyFrame("dr"),
   "load-balancing-dr-address": () => ipvsLegs("dr").request.to,
-  "load-balancing-tun-address": () => ipvsLegs("tun").request.to,
   "load-balancing-needs-address": () => ipvsLegs("dr").reply.from,
   "load-balancing-listener": nodePortListener,
   "load-balancing-empty-node": callNodeWithoutPod,

@@ -18,14 +18,6 @@ all-through-the-core:
   claims: [000-61, 000-63]
   source: https://www.rfc-editor.org/rfc/rfc4632
   counterexample: load-balancing-same-rack
-a-rack-is-a-24:
-  claims: [000-62]
-  source: https://www.rfc-editor.org/rfc/rfc4632
-  counterexample: load-balancing-smallest
-static-finds-its-way:
-  claims: [000-66]
-  source: https://www.rfc-editor.org/rfc/rfc4271
-  counterexample: load-balancing-cut
 answers-go-straight:
   claims: [000-67]
   source: https://manpages.debian.org/bookworm/ipvsadm/ipvsadm.8.en.html
@@ -38,10 +30,6 @@ balancers-rewrite-addresses:
   claims: [000-67]
   source: https://manpages.debian.org/bookworm/ipvsadm/ipvsadm.8.en.html
   counterexample: load-balancing-dr-address
-tunnels-hide-nothing:
-  claims: [000-68]
-  source: https://manpages.debian.org/bookworm/ipvsadm/ipvsadm.8.en.html
-  counterexample: load-balancing-tun-address
 two-may-answer:
   claims: [000-67]
   source: https://docs.kernel.org/networking/ip-sysctl.html

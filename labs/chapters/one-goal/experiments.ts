@@ -1,5 +1,5 @@
 // The experiments that verify the first chapter's quiz answers and misconceptions.
-import { advance, boot, exec, inject, objectsIn, trafficOf, view, type World } from "@workbook/engine";
+import { advance, exec, inject, objectsIn, trafficOf, view, type World } from "@workbook/engine";
 import { podNamesOf } from "../../checks/pod-lines.ts";
 import type { Experiments } from "../../model/experiment.ts";
 import { afterTyping, linesSince, podAt, printedBy, withClient, worldWith } from "../../authoring/small-world.ts";
@@ -83,11 +83,6 @@ function hangWithoutProbe(): string {
   return restarts > 0 ? "repaired" : "unnoticed";
 }
 
-function nodeStatusWithoutCni(): string {
-  const world = advance(boot({ nodes: [{ name: "worker-1", cni: "none" }] }, { seed: 1 }), { for: 30 * SECOND });
-  return view(world).nodes[0]?.isReady === true ? "ready" : "not-ready";
-}
-
 function runtimeName(): string {
   const version = printedBy(
     worldWith(WEB, SECOND),
@@ -140,7 +135,6 @@ export const experiments: Experiments = {
   "goal-wish-unchanged": replicasAfterDeletion,
   "goal-dead-node": nodeFailureDelay,
   "goal-hang": hangWithoutProbe,
-  "goal-no-network": nodeStatusWithoutCni,
   "goal-runtime": runtimeName,
   "goal-open-traffic": callWithoutPolicy,
   "goal-slow-pod": slowPodShare,

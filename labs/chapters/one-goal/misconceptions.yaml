@@ -34,14 +34,6 @@ everything-is-repaired:
   claims: [001-13]
   source: https://kubernetes.io/docs/concepts/architecture/self-healing/
   counterexample: goal-hang
-not-ready-is-an-image:
-  claims: [001-18]
-  source: https://kubernetes.io/docs/concepts/architecture/nodes/
-  counterexample: goal-no-network
-the-network-comes-along:
-  claims: [001-18]
-  source: https://kubernetes.io/docs/concepts/overview/
-  counterexample: goal-no-network
 docker-below:
   claims: [001-05]
   source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/

@@ -22,10 +22,6 @@ status-is-live:
   claims: [002-15]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
   counterexample: creation-first-runs-alone
-pull-is-instant:
-  claims: [002-22]
-  source: https://kubernetes.io/docs/concepts/containers/images/
-  counterexample: creation-phase-with-one
 not-running-is-not-scheduled:
   claims: [002-11, 002-12]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/

@@ -1,5 +1,5 @@
 import { exec, type World } from "@workbook/engine";
-import type { Experiments, LabNamed } from "../../model/experiment.ts";
+import type { Experiments } from "../../model/experiment.ts";
 import { type PacketHopFacts, packetHopsIn } from "../../checks/network/packets.ts";
 import {
   afterCommands,
@@ -10,10 +10,8 @@ import {
   applyAndWait,
   worldOf,
 } from "../../authoring/small-world.ts";
-import { eniCountFor } from "./vpc.ts";
 
 import { TWO_PODS } from "./two-pods.ts";
-import type { Values } from "../../model/phrase.ts";
 
 /** The experiments that verify the quiz answers and misconceptions about Pod traffic across nodes. */
 
@@ -90,19 +88,26 @@ function pingWithoutForwarding(): string {
     : "silent";
 }
 
-function withTunnel(lab: LabNamed): World {
-  const scripts = lab("overlay").files.filter(({ path }) => path.endsWith(".sh"));
-  return afterCommands(twoPodWorld(), ...scripts.map(({ path, text }) => `ssh ${path.replace(".sh", "")} '${text}'`));
+/** Builds the VXLAN tunnel as flannel does. Node N has the address 192.168.64.(N + 2) and the Pod CIDR 10.244.(N - 1).0/24. */
+function withTunnel(): World {
+  const endOn = (own: number, peer: number): string => `ssh worker-${own} '
+ip link add flannel.1 address 02:00:00:00:00:0${own} type vxlan id 1 dstport 8472 local 192.168.64.${own + 2} dev eth0
+ip addr add 10.244.${own - 1}.0/32 dev flannel.1
+ip link set flannel.1 up
+ip route replace 10.244.${peer - 1}.0/24 via 10.244.${peer - 1}.0 dev flannel.1 onlink
+ip neigh replace 10.244.${peer - 1}.0 lladdr 02:00:00:00:00:0${peer} dev flannel.1
+bridge fdb append 02:00:00:00:00:0${peer} dev flannel.1 dst 192.168.64.${peer + 2}'`;
+  return afterCommands(twoPodWorld(), endOn(1, 2), endOn(2, 1));
 }
 
-function outerAddressOwner(_: Values, lab: LabNamed): string {
-  const world = withTunnel(lab);
+function outerAddressOwner(): string {
+  const world = withTunnel();
   const encapsulated = tracePing(world).find(({ step, kind }) => step === "out" && kind === "UDP");
   return encapsulated?.["source"] === ipOf(world, "a") ? "pods" : "nodes";
 }
 
-function tunnelMtu(_: Values, lab: LabNamed): number {
-  return Number(/ mtu (\d+) /.exec(printedBy(withTunnel(lab), "ssh worker-1 ip link show flannel.1"))?.[1]);
+function tunnelMtu(): number {
+  return Number(/ mtu (\d+) /.exec(printedBy(withTunnel(), "ssh worker-1 ip link show flannel.1"))?.[1]);
 }
 
 function thirdNodeCidr(): string {
@@ -110,11 +115,6 @@ function thirdNodeCidr(): string {
   return printedBy(world, "kubectl get node worker-3 -o jsonpath={.spec.podCIDR}") === "10.244.2.0/24"
     ? "two"
     : "three";
-}
-
-/** Each ENI has nine addresses for Pods, and the plugin keeps one spare ENI. */
-function enisForNinePods(): number {
-  return eniCountFor({ cards: 3, addresses: 10 }, 9, { cards: 1 });
 }
 
 export const experiments: Experiments = {
@@ -128,5 +128,4 @@ export const experiments: Experiments = {
   "cross-node-outer": outerAddressOwner,
   "cross-node-tunnel-mtu": tunnelMtu,
   "cross-node-range": thirdNodeCidr,
-  "cross-node-cards": enisForNinePods,
 };

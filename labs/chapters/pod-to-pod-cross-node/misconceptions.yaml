@@ -34,19 +34,3 @@ ranges-from-one:
   claims: [003-51]
   source: https://kubernetes.io/docs/concepts/services-networking/
   counterexample: cross-node-range
-card-for-each-pod:
-  claims: [003-63]
-  source: https://github.com/aws/amazon-vpc-cni-k8s/blob/master/docs/eni-and-ip-target.md
-  counterexample: cross-node-cards
-every-address-is-free:
-  claims: [003-62]
-  source: https://github.com/aws/amazon-vpc-cni-k8s/blob/master/docs/eni-and-ip-target.md
-  counterexample: cross-node-cards
-cards-come-when-needed:
-  claims: [003-62]
-  source: https://github.com/aws/amazon-vpc-cni-k8s/blob/master/docs/eni-and-ip-target.md
-  counterexample: cross-node-cards
-always-a-range:
-  claims: [003-65]
-  source: https://github.com/aws/amazon-vpc-cni-k8s/blob/master/docs/eni-and-ip-target.md
-  counterexample: cross-node-cards

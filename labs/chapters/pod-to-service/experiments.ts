@@ -125,17 +125,6 @@ function newConnectionBackends(): string {
   return countBackendsReached(shopWorld(3)) > 1 ? "several" : "one";
 }
 
-function affinityAfterScaleUp(): string {
-  const withAffinity = afterCommands(
-    shopWorld(2),
-    `kubectl patch service shop -p '{"spec":{"sessionAffinity":"ClientIP"}}'`,
-    "sleep 2",
-  );
-  const first = exec(withAffinity, CURL);
-  const scaledUp = applyAndWait(first.world, podOn("worker-2", "shop-3", "name", "shop"), 12 * SECOND);
-  return printedBy(scaledUp, CURL) === first.stdout.trim() && countBackendsReached(scaledUp) === 1 ? "stays" : "moves";
-}
-
 function callWithoutEndpoints(): string {
   const world = afterCommands(shopWorld(), "kubectl delete pod shop-1 --now", "sleep 5");
   return exec(world, CURL).exitCode === 7 ? "refused" : "silence";
@@ -197,7 +186,6 @@ const EXPERIMENTS: Readonly<Record<string, Experiment>> = {
   "self-call": selfCall,
   kept: keptAliveBackends,
   fresh: newConnectionBackends,
-  affinity: affinityAfterScaleUp,
   empty: callWithoutEndpoints,
   rules: countRulesPerService,
   hung: hungEndpointStatus,

@@ -34,10 +34,6 @@ client-is-remembered:
   claims: [003-97]
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
   counterexample: service-fresh
-affinity-ends-with-scaling:
-  claims: [003-97]
-  source: https://kubernetes.io/docs/reference/networking/virtual-ips/
-  counterexample: service-affinity
 silence-means-no-pods:
   claims: [003-72]
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/

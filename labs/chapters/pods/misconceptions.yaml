@@ -30,10 +30,6 @@ containers-fail-alone:
   claims: [000-37]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
   counterexample: pods-ready-needs-all
-one-app-one-pod:
-  claims: [000-37, 001-34]
-  source: https://kubernetes.io/docs/concepts/workloads/pods/
-  counterexample: pods-scaled
 somebody-restores-it:
   claims: [000-49]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/

@@ -90,15 +90,6 @@ function placeWithUnequalUsage(): string {
   return nodeOf(world, "app") === "node-b" ? "frugal" : "hungry";
 }
 
-function placeBesideBestEffort(): string {
-  const world = applyAndWait(
-    applyAndWait(worldOf(TWO_NODES), pinnedPod("modest", "node-a"), 5 * SECOND),
-    podManifest("app"),
-  );
-  if (schedulingTableOf(world, "app")?.ties === 2) return "either";
-  return nodeOf(world, "app") === "node-b" ? "empty" : "other";
-}
-
 const PREFERS_A = `      affinity:
         nodeAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -177,13 +168,6 @@ function emptyNodeScore(): number {
 
 function winningNode(): string {
   return schedulingTableOf(scoredWorld(), "app")?.chosen ?? "";
-}
-
-/** Schedules two replicas while one of the two nodes is cordoned. */
-function defaultSpread(): string {
-  const cordoned = afterCommands(worldOf(TWO_NODES), "kubectl cordon node-b");
-  const nodes = nodesOfApp(applyAndWait(cordoned, deployment("app", 2), 10 * SECOND));
-  return nodes.length === 2 && nodes.every((node) => node === "node-a") ? "share" : "one-waits";
 }
 
 /** Two containers that would each fit, but not together. */
@@ -278,7 +262,6 @@ export const experiments: Experiments = {
   "scheduler-better-node": podAfterBetterNodeAppears,
   "scheduler-tie-draws": tieBreaking,
   "scheduler-use-is-not-seen": placeWithUnequalUsage,
-  "scheduler-best-effort-counts": placeBesideBestEffort,
   "scheduler-preference-closed": preferCordonedNode,
   "scheduler-heals-without": healsWithoutScheduler,
   "scheduler-node-name": nodeNameOnCordoned,
@@ -287,7 +270,6 @@ export const experiments: Experiments = {
   "scheduler-scored-nodes": countScoredNodes,
   "scheduler-empty-node-score": emptyNodeScore,
   "scheduler-weights-decide": winningNode,
-  "scheduler-default-spread": defaultSpread,
   "scheduler-one-pod-one-node": onePodOneNode,
   "scheduler-cut-off": scheduleWithoutKubeletAccess,
   "scheduler-replaced": replicaAfterNodeLoss,

@@ -26,10 +26,6 @@ use-decides:
   claims: [001-54]
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   counterexample: scheduler-use-is-not-seen
-no-request-is-no-load:
-  claims: [001-54]
-  source: https://kubernetes.io/docs/reference/scheduling/config/
-  counterexample: scheduler-best-effort-counts
 every-node-is-scored:
   claims: [001-52]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
@@ -62,10 +58,6 @@ least-load-breaks-ties:
   claims: [001-56]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
   counterexample: scheduler-tie-draws
-spreading-is-guaranteed:
-  claims: [004-52]
-  source: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
-  counterexample: scheduler-default-spread
 preference-is-a-guarantee:
   claims: [001-50]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
@@ -92,10 +84,6 @@ calls-the-kubelet:
   counterexample: scheduler-cut-off
 starts-containers:
   claims: [000-11, 004-43]
-  source: https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
-  counterexample: scheduler-bind-order
-reads-etcd:
-  claims: [001-57]
   source: https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
   counterexample: scheduler-bind-order
 looks-after-pods:

@@ -16,6 +16,7 @@ import {
 } from "../../authoring/small-world.ts";
 import { nodesOf, placedPods } from "../../checks/scheduling.ts";
 import { valuesAt } from "../../checks/goals.ts";
+import { ARCHIVE, busyApp, deschedulerPolicy } from "./hot-node.ts";
 
 const TWO_NODES = [{ name: "node-a" }, { name: "node-b" }];
 const ZONE = "topology.kubernetes.io/zone";
@@ -29,14 +30,11 @@ function joinManifests(...manifests: readonly string[]): string {
 }
 
 /** node-a has high usage and low requests. node-b is idle, with high requests. */
-function hotWorld(lab: LabNamed, addOns: Topology["addOns"] = []): World {
+function hotWorld(addOns: Topology["addOns"] = []): World {
   const nodes = TWO_NODES.map(({ name }) => ({ name, cpuReservedMilli: 300 }));
-  const withIdlePods = withManifest(
-    afterCommands(worldOf(nodes, { addOns }), "kubectl cordon node-a"),
-    startFile(lab("hot-node"), "archive.yaml"),
-  );
+  const withIdlePods = withManifest(afterCommands(worldOf(nodes, { addOns }), "kubectl cordon node-a"), ARCHIVE);
   const uncordoned = afterCommands(advance(withIdlePods, { for: 5 * SECOND }), "kubectl uncordon node-a");
-  return applyAndWait(uncordoned, startFile(lab("hot-node"), "apps.yaml"), MINUTE);
+  return applyAndWait(uncordoned, joinManifests(busyApp("render"), busyApp("encode")), MINUTE);
 }
 
 function busyNodes(world: World): string {
@@ -44,37 +42,15 @@ function busyNodes(world: World): string {
 }
 
 /** Tests whether a cluster without add-ons moves Pods off an overloaded node within two hours. */
-function rebalancingByDefault(_: Values, lab: LabNamed): string {
-  const hot = hotWorld(lab);
+function rebalancingByDefault(): string {
+  const hot = hotWorld();
   const later = advance(hot, { for: 120 * MINUTE });
   return busyNodes(hot) === busyNodes(later) ? "stays" : "moves";
 }
 
-function loadAwareWorld(lab: LabNamed): World {
-  const hot = hotWorld(lab, ["metrics-server", "second-scheduler"]);
-  return applyAndWait(hot, startFile(lab("hot-node"), "tools.yaml"), MINUTE);
-}
-
-/** Schedules a Pod with the load-aware scheduler. */
-function placeByUsage(_: Values, lab: LabNamed): string {
-  const world = applyAndWait(
-    loadAwareWorld(lab),
-    podManifest("guest", "  schedulerName: my-scheduler\n") + requestsYaml("100m"),
-  );
-  return nodeOf(world, "guest") === "node-b" ? "idle" : "busy";
-}
-
-/** The load-aware scheduler places two Pods at once, before its metrics include either. */
-function placeTwoByUsage(_: Values, lab: LabNamed): string {
-  const lines = "  schedulerName: my-scheduler\n";
-  const pods = joinManifests(...["one", "two"].map((name) => podManifest(name, lines) + requestsYaml("100m")));
-  const world = applyAndWait(loadAwareWorld(lab), pods);
-  return nodeOf(world, "one") === nodeOf(world, "two") ? "together" : "apart";
-}
-
 /** Runs the descheduler with a policy. Returns the node of the evicted Pod, and that of its replacement. */
-function runDescheduler(lab: LabNamed, policy: string): { readonly from: string; readonly to: string } {
-  const before = applyAndWait(hotWorld(lab, ["metrics-server", "descheduler"]), startFile(lab("hot-node"), policy));
+function runDescheduler(policy: string): { readonly from: string; readonly to: string } {
+  const before = applyAndWait(hotWorld(["metrics-server", "descheduler"]), policy);
   const world = advance(before, { for: 6 * MINUTE });
   const names = (snapshot: World): readonly string[] => placedPods(snapshot).map(({ metadata }) => metadata.name ?? "");
   const evicted = names(before).find((name) => !names(world).includes(name)) ?? "";
@@ -82,12 +58,8 @@ function runDescheduler(lab: LabNamed, policy: string): { readonly from: string;
   return { from: nodeOf(before, evicted), to: nodeOf(world, replacement) };
 }
 
-function evictionSourceByRequests(_: Values, lab: LabNamed): string {
-  return runDescheduler(lab, "by-requests.yaml").from === "node-b" ? "sleeping" : "busy";
-}
-
-function replacementNodeByUsage(_: Values, lab: LabNamed): string {
-  return runDescheduler(lab, "by-use.yaml").to === "node-a" ? "busy" : "sleeping";
+function replacementNodeByUsage(): string {
+  return runDescheduler(deschedulerPolicy("usage")).to === "node-a" ? "busy" : "sleeping";
 }
 
 /** On a node with 2 CPUs, `api` requests 500m and its neighbor requests 1200m. */
@@ -168,18 +140,6 @@ function victimsAfterwards(): string {
   return SPARE.every((name) => podAt(world, name).metadata === undefined) ? "gone" : "waiting";
 }
 
-/** Returns whether an urgent Pod preempts one Pod of medium priority, or two of low priority. */
-function victimChoice(): string {
-  const existingPods = joinManifests(
-    podWithPriority("usual", "usual", { node: "node-a", cpu: '"4"' }),
-    podWithPriority("spare-1", "spare", { node: "node-b", cpu: '"2"' }),
-    podWithPriority("spare-2", "spare", { node: "node-b", cpu: '"2"' }),
-  );
-  const full = applyAndWait(withManifest(worldOf(TWO_NODES), CLASSES), existingPods, 5 * SECOND);
-  const world = applyAndWait(full, podWithPriority("urgent", "urgent", { cpu: '"4"' }), 2 * MINUTE);
-  return nodeOf(world, "urgent") === "node-b" ? "two-spare" : "one-usual";
-}
-
 /** Uses the lab's starter plugin, which scores every node 0. */
 function placeWithZeroScores(_: Values, lab: LabNamed): string {
   const files = ["my-scheduler-config.yaml", "zone-spread.ts"];
@@ -242,16 +202,12 @@ function callAcrossNodes(): string {
 
 export const experiments: Experiments = {
   "scheduling-methods-dynamic": rebalancingByDefault,
-  "scheduling-methods-load-aware": placeByUsage,
-  "scheduling-methods-measured-late": placeTwoByUsage,
-  "scheduling-methods-descheduler-counts": evictionSourceByRequests,
   "scheduling-methods-descheduler-places": replacementNodeByUsage,
   "scheduling-methods-resize-fits": resizeFits,
   "scheduling-methods-resize-waits": resizeWaits,
   "scheduling-methods-same-priority": samePriority,
   "scheduling-methods-victims": countVictims,
   "scheduling-methods-victims-afterwards": victimsAfterwards,
-  "scheduling-methods-fewest-victims": victimChoice,
   "scheduling-methods-zero-points": placeWithZeroScores,
   "scheduling-methods-closed-zone": countPlacedWithCordonedZone,
   "scheduling-methods-allocatable": countPlacedWithReservation,

@@ -2,18 +2,6 @@ dynamic-by-default:
   claims: [002-69]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
   counterexample: scheduling-methods-dynamic
-use-never-counts:
-  claims: [002-75]
-  source: https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/
-  counterexample: scheduling-methods-load-aware
-use-is-known-at-once:
-  claims: [002-69]
-  source: https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/
-  counterexample: scheduling-methods-measured-late
-descheduler-sees-use:
-  claims: [002-69]
-  source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
-  counterexample: scheduling-methods-descheduler-counts
 descheduler-places:
   claims: [002-69, 002-82]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
@@ -54,10 +42,6 @@ equals-preempt:
   claims: [002-76]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
   counterexample: scheduling-methods-same-priority
-fewest-victims-first:
-  claims: [002-76]
-  source: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
-  counterexample: scheduling-methods-fewest-victims
 preemption-clears-the-node:
   claims: [002-76]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/

@@ -43,10 +43,6 @@ function variableOfLaterService(): string {
   return readVariable(world, "WEB_SERVICE_HOST") === "" ? "missing" : "there";
 }
 
-function nameOfLaterService(): string {
-  return getsResponse(worldAfter(runClient(), "sleep 5", ...CREATE_SHOP), "client", "web") ? "found" : "missing";
-}
-
 /** The container of an old Pod is started again. */
 function variableAfterRestart(): string {
   const pod = "kubectl run client --image=workbook.example/web-app:1.0";
@@ -98,13 +94,6 @@ function nameFromOtherNamespace(): string {
   return isFound("web.default") ? "web-default" : "neither";
 }
 
-function changeClusterIp(): string {
-  const patch = '{"spec":{"clusterIP":"10.96.12.35","clusterIPs":["10.96.12.35"]}}';
-  return exec(worldAfter(...CREATE_SHOP), `kubectl patch service web -p '${patch}'`).exitCode === 0
-    ? "moves"
-    : "refused";
-}
-
 /** A Service is deleted under an open connection. */
 function openConnection(): string {
   const open = { name: "open", to: { service: "default/web" }, isKeptAlive: true, ratePerSecond: 1 };
@@ -114,17 +103,6 @@ function openConnection(): string {
   });
   const later = advance(afterCommands(connected, "kubectl delete service web"), { for: 60 * SECOND });
   return trafficOf(later, "open")?.failed === 0 ? "goes-on" : "breaks";
-}
-
-/** Deletes a Service, and recreates it without specifying a ClusterIP. */
-function recreatedServiceIp(): string {
-  const world = worldAfter(
-    ...CREATE_SHOP,
-    "kubectl delete service web",
-    "kubectl create service clusterip web --tcp=80:8080",
-  );
-  const address = printedBy(world, "kubectl get service web -o jsonpath='{.spec.clusterIP}'");
-  return address === "10.96.12.34" ? "old" : "new";
 }
 
 function digManyEndpoints(option: string): string {
@@ -155,7 +133,6 @@ function dnsServerName(): string {
 export const experiments: Experiments = {
   "discovery-empty-namespace": variablesInEmptyNamespace,
   "discovery-late-variable": variableOfLaterService,
-  "discovery-late-name": nameOfLaterService,
   "discovery-after-restart": variableAfterRestart,
   "discovery-port-variable": portVariable,
   "discovery-udp-variable": udpVariable,
@@ -163,9 +140,7 @@ export const experiments: Experiments = {
   "discovery-links-off-by-name": dnsWithoutLinks,
   "discovery-without-names": callWithDnsPaused,
   "discovery-other-namespace": nameFromOtherNamespace,
-  "discovery-address-changed": changeClusterIp,
   "discovery-open-connection": openConnection,
-  "discovery-address-again": recreatedServiceIp,
   "discovery-cut-off": truncatedResponse,
   "discovery-time-to-live": timeToLive,
   "discovery-who-answers": dnsServerName,

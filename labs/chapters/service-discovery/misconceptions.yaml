@@ -26,10 +26,6 @@ needs-a-new-pod:
   claims: [000-29]
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   counterexample: discovery-after-restart
-order-matters-for-names:
-  claims: [000-29]
-  source: https://kubernetes.io/docs/concepts/services-networking/service/
-  counterexample: discovery-late-name
 short-name-everywhere:
   claims: [000-17]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
@@ -42,14 +38,6 @@ connections-need-the-service:
   claims: [000-33]
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
   counterexample: discovery-open-connection
-address-returns:
-  claims: [000-27]
-  source: https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/
-  counterexample: discovery-address-again
-address-can-change:
-  claims: [000-27]
-  source: https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/
-  counterexample: discovery-address-changed
 names-never-age:
   claims: [000-27]
   source: https://www.rfc-editor.org/rfc/rfc1035
@@ -69,8 +57,4 @@ tcp-at-once:
 rest-follows:
   claims: [000-32]
   source: https://www.rfc-editor.org/rfc/rfc7766
-  counterexample: discovery-cut-off
-header-is-free:
-  claims: [000-32]
-  source: https://www.rfc-editor.org/rfc/rfc1035
   counterexample: discovery-cut-off

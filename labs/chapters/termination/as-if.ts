@@ -19,23 +19,6 @@ export const noLimitForHooks: AsIf = everyPod((spec) =>
     : spec,
 );
 
-/** Turns native sidecars into ordinary containers, so that all receive the signal at once. */
-export const sidecarsAsOrdinaryContainers: AsIf = everyPod((spec) => {
-  const initContainers = containersIn(spec, "initContainers");
-  const sidecars = initContainers.filter((container) => container["restartPolicy"] === "Always");
-  if (sidecars.length === 0) return spec;
-  const ordinary = sidecars.map(withoutRestartPolicy);
-  return {
-    ...spec,
-    initContainers: initContainers.filter((container) => !sidecars.includes(container)),
-    containers: [...containersIn(spec, "containers"), ...ordinary],
-  };
-});
-
-function withoutRestartPolicy(container: Manifest): Manifest {
-  return Object.fromEntries(Object.entries(container).filter(([field]) => field !== "restartPolicy"));
-}
-
 function containersIn(spec: Manifest, name: "containers" | "initContainers"): readonly Manifest[] {
   const containers = spec[name];
   return Array.isArray(containers) ? (containers as readonly Manifest[]) : [];

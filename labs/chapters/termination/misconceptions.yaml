@@ -50,18 +50,10 @@ object-goes-first:
   claims: [002-35, 004-73]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
   counterexample: termination-phase
-all-at-once:
-  claims: [002-28]
-  source: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
-  counterexample: termination-sidecars
 same-order-as-start:
   claims: [002-28]
   source: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
   counterexample: termination-sidecars
-sidecars-have-their-own-grace:
-  claims: [002-30]
-  source: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
-  counterexample: termination-late-sidecar
 terminating-gets-nothing:
   claims: [002-31]
   source: https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/

@@ -8,7 +8,7 @@ import { predictsMany } from "./multiple-select.ts";
 import { inOrder, predictsOrder } from "./order.ts";
 import { predictsChoice, predictsNumber } from "./predictions.ts";
 import { predictsTable } from "./table.ts";
-import { predictsName, predictsText } from "./text.ts";
+import { predictsText } from "./text.ts";
 
 const predictions: readonly Prediction[] = [
   { id: "share", kind: "number", unit: "percent" },
@@ -37,7 +37,6 @@ const predictions: readonly Prediction[] = [
     ],
   },
   { id: "address", kind: "text" },
-  { id: "pod", kind: "text" },
 ];
 
 const truth: Truth = {
@@ -48,7 +47,6 @@ const truth: Truth = {
   quorum: { "3": { quorum: 2, writes: "yes", leader: "etcd-1" }, "4": { quorum: 3, writes: "no", leader: "etcd-2" } },
   matrix: { scheduler: ["api-server"], kubelet: ["api-server"] },
   address: "10.244.1.2",
-  pod: "web-1",
 };
 
 function judged(check: Evaluator, answer: unknown, truths: Truth = truth): Judgement {
@@ -84,7 +82,6 @@ const address = predictsText({
   accepted: ["10.244.1.2/24"],
   beliefs: [{ id: "node", answers: ["192.168.64.3"], misconception: "cni/node-address" }],
 });
-const pod = predictsName({ id: "pod" });
 
 const right = { "3": { quorum: 2, writes: true }, "4": { quorum: "3", writes: "no", leader: "etcd-2" } };
 
@@ -202,9 +199,6 @@ describe("an answer", () => {
       { reason: "address/node", misconception: "cni/node-address" },
     ],
     ["a list in the place of a text", address, ["10.244.1.2"], { reason: "unreadable" }],
-    ["a name with its kind", pod, "pod/web-1", { kind: "passed" }],
-    ["a name with its namespace", pod, "default/Web-1", { kind: "passed" }],
-    ["another name", pod, "web-10", { reason: "pod" }],
   ];
   test.each(cases)("%s", (_, check, answer, expected) => {
     expect(judged(check, answer)).toMatchObject(expected);

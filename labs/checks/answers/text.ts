@@ -10,7 +10,7 @@ import {
   answerExcerpt,
 } from "../../model/answer.ts";
 import { EITHER } from "../../model/prediction.ts";
-import { plainName, plainText } from "../../model/plain-text.ts";
+import { plainText } from "../../model/plain-text.ts";
 import { phrase } from "../../model/phrase.ts";
 
 /** Wrong answers that a known misconception leads to. */
@@ -29,15 +29,10 @@ interface TextQuestion extends AnswerCheckOptions {
 
 /** Checks a short text against `truth[id]` and `accepted`, ignoring case, quotes and extra spaces. */
 export function predictsText(question: TextQuestion): Evaluator {
-  return { kind: "text", judge: (evidence) => judgeText(question, evidence, plainText) };
+  return { kind: "text", judge: (evidence) => judgeText(question, evidence) };
 }
 
-/** The name of an object or a component: `pod/web-1`, `default/web-1` and `web-1` are the same. */
-export function predictsName(question: TextQuestion): Evaluator {
-  return { kind: "text", judge: (evidence) => judgeText(question, evidence, plainName) };
-}
-
-function judgeText(question: TextQuestion, evidence: Evidence, normalize: (text: string) => string): Judgement {
+function judgeText(question: TextQuestion, evidence: Evidence): Judgement {
   const { id, beliefs = [] } = question;
   const truths = acceptedValues(evidence.truth[id]).map(String);
   const expected = truths.join(EITHER) || (question.accepted?.[0] ?? "");
@@ -47,11 +42,11 @@ function judgeText(question: TextQuestion, evidence: Evidence, normalize: (text:
   if (typeof answer !== "string" && typeof answer !== "number") {
     return failureWith("unreadable", { form: phrase("form-text"), answered: answerExcerpt(answer) });
   }
-  const normalizedAnswer = normalize(String(answer));
-  if ([...truths, ...(question.accepted ?? [])].some((text) => normalize(text) === normalizedAnswer))
+  const normalizedAnswer = plainText(String(answer));
+  if ([...truths, ...(question.accepted ?? [])].some((text) => plainText(text) === normalizedAnswer))
     return { kind: "passed" };
   const facts = { question: id, expected, answered: answerExcerpt(answer) };
-  const belief = beliefs.find((candidate) => candidate.answers.some((text) => normalize(text) === normalizedAnswer));
+  const belief = beliefs.find((candidate) => candidate.answers.some((text) => plainText(text) === normalizedAnswer));
   const check = checkIdOf(question);
   if (belief === undefined) return failureWith(check, facts);
   return { ...failureWith(`${check}/${belief.id}`, facts), ...misconceptionOf(belief) };

@@ -72,15 +72,6 @@ export function withNewPods(world: World, nodes: readonly string[]): World {
   return fork(world, [command, "sleep 10"]).world;
 }
 
-/** A ping between new Pods for each pair of nodes. */
-export function meshOf(nodes: readonly string[]): (world: World) => readonly Ping[] {
-  return memoizeByWorld((before) => {
-    const world = withNewPods(before, nodes);
-    const pods = nodes.map((node) => `new-on-${node}`);
-    return pods.flatMap((from, index) => pods.slice(index + 1).map((to) => podPing(world, from, to)));
-  });
-}
-
 /** Requires that every ping passes every judge, and reports the first problem. */
 export function allPings(
   reason: string,

@@ -213,9 +213,6 @@ misconceptions:
   version-per-object:
     belief: resourceVersion counts the changes of one object.
     truth: It comes from the revision of the whole store, so the gap between two versions means nothing.
-  watch-needs-no-list:
-    belief: A client can resume a watch without ever listing.
-    truth: The client needs a complete state and a version to continue from, which is what a list provides.
   watch-forgets-at-once:
     belief: Changes made while a watch is disconnected are lost.
     truth: A new watch from the last version replays them, as long as they are still in the API server's history.

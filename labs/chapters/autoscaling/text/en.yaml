@@ -221,12 +221,6 @@ misconceptions:
   use-alone-counts:
     belief: A utilization target works even if the containers have no requests.
     truth: Without a request, utilization is undefined and the HPA cannot act on that metric.
-  waiting-pods-work:
-    belief: An HPA ignores Pods that are not running yet.
-    truth: Before scaling up, it counts them as using nothing, which reduces the increase.
-  one-metric-decides:
-    belief: With several metrics, an HPA uses the first or the average.
-    truth: It calculates a replica count for each metric and uses the largest.
   always-enough:
     belief: With autoscaling, an application always has enough resources.
     truth: Autoscaling lags behind the load, and is limited by maximums, policies, quotas and node capacity.

@@ -266,18 +266,12 @@ misconceptions:
   next-file-helps:
     belief: If one configuration file is invalid, the runtime uses the next.
     truth: containerd is then left without a network configuration, and the node becomes NotReady.
-  address-comes-first:
-    belief: The runtime gets an address first and then asks for an interface.
-    truth: The runtime calls the interface plugin, which calls the IPAM plugin for an address.
   plugins-stand-alone:
     belief: The plugins in a conflist are independent, so their order does not matter.
     truth: Each plugin receives the previous result, and chained plugins fail without it.
   bridge-gives-addresses:
     belief: The bridge assigns Pod addresses.
     truth: An IPAM plugin such as host-local assigns them. The bridge only forwards frames.
-  containers-get-addresses:
-    belief: Containers start first and get their address afterward.
-    truth: The sandbox's network is complete before the first container starts.
   kubelet-calls:
     belief: The kubelet runs the CNI plugins.
     truth: The kubelet requests a sandbox, and the container runtime runs the plugins.
@@ -290,18 +284,12 @@ misconceptions:
   the-limit-is-max-pods:
     belief: Only maxPods limits the number of Pods on a node.
     truth: The Pod CIDR is also a limit, and a small one runs out well before 110 Pods.
-  every-interface-has-a-mac:
-    belief: Every interface has its own MAC address.
-    truth: ipvlan and vlan subinterfaces use the MAC address of their parent interface.
   macvlan-reaches-its-node:
     belief: A node can reach every container that it runs.
     truth: A macvlan or ipvlan subinterface bypasses the node's network stack, so the node cannot reach it through the parent.
   every-machine-knows-the-range:
     belief: Other nodes can automatically reach a container's address.
     truth: They need a route to it, unless it is on their own link and subnet.
-  vlan-is-the-lan:
-    belief: A container in a VLAN is on the same link as its node.
-    truth: A VLAN is a separate link on the same physical network, and only its members receive its frames.
   cgroup-limits-bandwidth:
     belief: A cgroup limits bandwidth as it limits memory.
     truth: The kernel's traffic control limits bandwidth, configured by the bandwidth plugin.

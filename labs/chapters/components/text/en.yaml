@@ -244,9 +244,6 @@ misconceptions:
   controllers-place-pods:
     belief: No Pod can start without the controller manager.
     truth: A Pod that you create directly needs only the scheduler and a kubelet.
-  kubelet-replaces-pods:
-    belief: The kubelet replaces a Pod that was deleted.
-    truth: The kubelet runs the Pods assigned to its node. The ReplicaSet controller creates replacements.
   controllers-talk-to-each-other:
     belief: Controllers call the scheduler when they create a Pod.
     truth: They do not connect to each other. Each watches the API server and writes to it.

@@ -145,9 +145,6 @@ misconceptions:
   busy-while-nothing-happens:
     belief: A controller's endless loop queries the API server constantly.
     truth: It waits on a watch, which sends almost nothing while the state is unchanged.
-  objects-heal-themselves:
-    belief: Setting spec.replicas to five is enough to have five Pods.
-    truth: The spec only records the desired state. A controller must be running to act on it.
   replays-events:
     belief: After a restart, a controller replays the events that it missed.
     truth: It compares the current desired state with the current actual state.

@@ -126,9 +126,6 @@ misconceptions:
   silence-is-a-firewall:
     belief: If a node drops packets, a firewall rule is the cause.
     truth: A node also drops new connections when it has no free source port. Check conntrack -S.
-  always-translated:
-    belief: A Pod's address is never visible outside the cluster.
-    truth: Private networks with routes back to the Pods can be exempt from masquerading.
   cluster-has-one-address:
     belief: A cluster appears as one address.
     truth: Each node with a public address appears as that address. Nodes share one only behind a NAT gateway.

@@ -263,15 +263,6 @@ misconceptions:
   old-leader-returns:
     belief: The old leader takes over again when it returns.
     truth: It sees that the others have a higher term and becomes a follower.
-  biggest-log-wins:
-    belief: The member with the most data becomes leader.
-    truth: Voters compare the term and position of the last log entry, not the amount of data.
-  anyone-may-lead:
-    belief: The first member to request votes becomes leader.
-    truth: A member refuses to vote for a candidate whose log is behind its own.
-  uncommitted-is-safe:
-    belief: A write is safe once the leader has it on disk.
-    truth: A write is safe once a quorum has it. Entries that only the failed leader had are discarded.
   leader-holds-the-data:
     belief: The latest writes are lost when the leader fails.
     truth: A write is confirmed only after a quorum has it on disk, so any new leader has it too.
@@ -290,9 +281,6 @@ misconceptions:
   discovery:
     belief: Pods and nodes find each other through etcd.
     truth: etcd is the API server's database. Pods find Services through DNS, and nodes watch the API server.
-  keys-like-urls:
-    belief: An object's etcd key is its API URL.
-    truth: A key consists of /registry, a prefix for the resource, the namespace and the name.
   v2-default:
     belief: etcdctl uses the v2 API by default.
     truth: v3 has been the default since etcd 3.4, and v2 was removed in 3.6.

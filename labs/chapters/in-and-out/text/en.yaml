@@ -115,9 +115,6 @@ misconceptions:
   ingress-without-controller:
     belief: An Ingress works as soon as the object exists.
     truth: A controller for its class must implement it.
-  a-name-is-a-door:
-    belief: Anything with a public DNS name is publicly reachable.
-    truth: A name only provides an address. The client also needs a route to it.
   policy-opens-doors:
     belief: Pods need a NetworkPolicy before they can communicate.
     truth: All traffic is allowed by default. The first policy for a Pod blocks whatever it does not list.

@@ -169,9 +169,6 @@ misconceptions:
   only-with-a-pod:
     belief: A node port works only on nodes that run a Pod of the Service.
     truth: Under the default policy, every node forwards connections to a ready Pod.
-  every-address:
-    belief: A node port works on every address of the node.
-    truth: That depends on kube-proxy's mode. By default, 127.0.0.1 works only in iptables mode.
   any-port:
     belief: Any free port can be a node port.
     truth: It must be in the cluster's node port range, by default 30000 to 32767.

@@ -313,9 +313,6 @@ misconceptions:
   prefix-is-text:
     belief: The prefix /foo matches every path that starts with those characters.
     truth: "It matches whole segments: /foo and /foo/bar, but not /foobar."
-  path-before-host:
-    belief: The longest path wins, whichever host it belongs to.
-    truth: The most specific host is selected first, and then one of its paths.
   star-is-everything:
     belief: "*.example.com matches every name with that ending."
     truth: In an Ingress, the wildcard covers exactly one label.

@@ -201,9 +201,6 @@ misconceptions:
   everything-has-a-namespace:
     belief: A team with its own namespace shares nothing with other teams.
     truth: Nodes, ClusterRoles, CRDs and other cluster-scoped objects are shared by all teams.
-  names-are-private:
-    belief: Service names are visible only within their namespace.
-    truth: By default, the cluster's DNS server resolves any Service for any Pod that can reach it.
   scheduler-isolates:
     belief: The scheduler enforces every kind of isolation.
     truth: It only chooses nodes. The API server, network plugin, container runtime and kernel enforce the rest.

@@ -151,9 +151,6 @@ misconceptions:
   reports-all-the-time:
     belief: The kubelet keeps sending the state of its containers.
     truth: It reports a Pod's status only when it changes. A small Lease serves as the heartbeat.
-  missed-after-one-heartbeat:
-    belief: A node is NotReady after one missed heartbeat, 40 seconds or five minutes.
-    truth: Since 1.32 it takes 50 seconds without a heartbeat. Pods are evicted about five minutes later.
   deletion-is-at-once:
     belief: kubectl delete removes the Pod object immediately.
     truth: It marks the Pod, and the kubelet removes the object after the containers have stopped.

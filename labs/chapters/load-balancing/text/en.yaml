@@ -312,12 +312,6 @@ misconceptions:
   all-through-the-core:
     belief: All traffic in a data center passes through the core.
     truth: Servers in one rack communicate through their top-of-rack switch alone.
-  a-rack-is-a-24:
-    belief: A rack needs a /24.
-    truth: That is a convention. A /26 is enough for 48 servers.
-  static-finds-its-way:
-    belief: When a link fails, traffic takes another path automatically.
-    truth: That needs a second path and a way to select it, such as BGP. A static route keeps pointing at the failed link.
   answers-go-straight:
     belief: A backend can always reply directly to the client.
     truth: If the load balancer used NAT, the reply must return through it so that the addresses can be restored.
@@ -327,9 +321,6 @@ misconceptions:
   balancers-rewrite-addresses:
     belief: Load balancing always rewrites the destination IP address.
     truth: Direct routing changes only the frame and leaves the IP packet as it is.
-  tunnels-hide-nothing:
-    belief: Routers along a tunnel route by the client's original packet.
-    truth: They read the outer header, which goes from the director to the real server.
   two-may-answer:
     belief: Every machine that has an address should reply to ARP for it.
     truth: Only the director may reply for the VIP. Otherwise traffic would bypass it.

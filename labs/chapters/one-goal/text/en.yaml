@@ -160,12 +160,6 @@ misconceptions:
   everything-is-repaired:
     belief: Kubernetes detects and repairs every failure.
     truth: It detects container exits, missed node heartbeats and failed probes. A hang without a probe goes unnoticed.
-  not-ready-is-an-image:
-    belief: If Pods do not start, the image or the kubelet must be broken.
-    truth: A node without a network plugin is not ready, so Pods are not scheduled to it and no image is pulled.
-  the-network-comes-along:
-    belief: A new cluster already has a Pod network.
-    truth: Kubernetes does not include a network plugin. You or your provider must install one.
   docker-below:
     belief: Kubernetes runs on top of Docker.
     truth: The kubelet usually uses containerd or CRI-O. Images built with Docker run without Docker being installed.

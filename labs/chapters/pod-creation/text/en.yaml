@@ -169,9 +169,6 @@ misconceptions:
   status-is-live:
     belief: kubectl get pods shows a container as soon as it runs.
     truth: The status can lag. The kubelet writes no update while it is waiting for a long pull.
-  pull-is-instant:
-    belief: Images are pulled instantly, or all at once.
-    truth: Pulls take time, and by default a node pulls one image at a time.
   not-running-is-not-scheduled:
     belief: A Pod that does not run has not been scheduled.
     truth: If the Pod has a node, scheduling is complete, and the failure is on that node.

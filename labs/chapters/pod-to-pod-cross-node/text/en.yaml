@@ -158,15 +158,3 @@ misconceptions:
   ranges-from-one:
     belief: The first node gets block number one.
     truth: The blocks are numbered from zero.
-  card-for-each-pod:
-    belief: On AWS, each Pod gets its own ENI.
-    truth: By default, Pods share ENIs and use their secondary addresses.
-  every-address-is-free:
-    belief: Pods can use every address of an ENI.
-    truth: The primary address of each ENI belongs to the node.
-  cards-come-when-needed:
-    belief: An AWS node attaches another ENI only when no address is left.
-    truth: It attaches one earlier, to keep a warm pool of free addresses.
-  always-a-range:
-    belief: The Pods of a node always have a CIDR block to themselves.
-    truth: Some plugins take individual addresses from a subnet that several nodes share.

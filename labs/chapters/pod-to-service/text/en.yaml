@@ -146,9 +146,6 @@ misconceptions:
   client-is-remembered:
     belief: A client gets the same Pod until the Deployment is scaled.
     truth: "Each new connection selects a Pod again, unless the Service has sessionAffinity: ClientIP."
-  affinity-ends-with-scaling:
-    belief: Adding Pods resets session affinity.
-    truth: A client stays with its Pod while that Pod is ready, by default until three hours after its last new connection.
   silence-means-no-pods:
     belief: A Service that times out has no Pods.
     truth: A Service without endpoints refuses connections at once. A timeout suggests dropped packets.

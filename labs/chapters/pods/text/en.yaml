@@ -258,9 +258,6 @@ misconceptions:
   containers-fail-alone:
     belief: A failing sidecar does not affect the application.
     truth: One unready container makes the Pod unready, which takes it out of its Services.
-  one-app-one-pod:
-    belief: All parts of an application belong in one Pod.
-    truth: Only containers that need shared files or localhost do. The others should scale and fail separately.
   somebody-restores-it:
     belief: Kubernetes brings every lost Pod back.
     truth: A controller replaces only the Pods that it owns, and a bare Pod has no owner.

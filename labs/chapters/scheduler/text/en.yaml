@@ -197,9 +197,6 @@ misconceptions:
   use-decides:
     belief: A busy node is full, and an idle node has room.
     truth: The default scheduler counts requests and ignores actual usage.
-  no-request-is-no-load:
-    belief: A Pod without requests has no effect on scheduling.
-    truth: It reserves no CPU or memory, but each container counts as 100m of CPU and 200 MiB in the resource score.
   every-node-is-scored:
     belief: Every node gets a score.
     truth: Only nodes that passed every filter are scored.
@@ -224,9 +221,6 @@ misconceptions:
   least-load-breaks-ties:
     belief: When nodes tie, the least loaded one wins.
     truth: Requests are already part of the score, and usage is ignored. Ties are broken at random.
-  spreading-is-guaranteed:
-    belief: Replicas never share a node when there are enough nodes.
-    truth: Default spreading only affects scores. Keeping replicas apart takes a required rule.
   preference-is-a-guarantee:
     belief: Preferred affinity guarantees that the Pod runs on that node.
     truth: It adds to the node's score. Another node can still score higher, or be the only one that fits.
@@ -248,9 +242,6 @@ misconceptions:
   starts-containers:
     belief: The scheduler starts containers.
     truth: It only chooses a node. The kubelet asks the container runtime to start the containers.
-  reads-etcd:
-    belief: The scheduler and the kubelet read from etcd.
-    truth: Only the API server accesses etcd. The other components use the API server.
   looks-after-pods:
     belief: The scheduler monitors the health of Pods that it has placed.
     truth: Its job ends with the binding. The kubelet restarts containers, and controllers replace Pods.

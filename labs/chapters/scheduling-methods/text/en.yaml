@@ -240,15 +240,6 @@ misconceptions:
   dynamic-by-default:
     belief: Kubernetes moves Pods away from busy nodes.
     truth: No default component rebalances Pods according to usage, and a Pod never changes nodes.
-  use-never-counts:
-    belief: No scheduler can take actual usage into account.
-    truth: A scheduler with a load-aware plugin can, although the default scheduler has none.
-  use-is-known-at-once:
-    belief: A load-aware scheduler sees each new Pod's usage immediately.
-    truth: It sees the last measurement, so several busy Pods that arrive together can land on the same node.
-  descheduler-sees-use:
-    belief: The descheduler evicts Pods from the busiest node.
-    truth: It counts requests, as the scheduler does, unless its policy tells it to measure usage.
   descheduler-places:
     belief: The descheduler moves Pods to better nodes.
     truth: It only evicts. A controller creates a replacement, which the scheduler places by its own rules.
@@ -279,9 +270,6 @@ misconceptions:
   equals-preempt:
     belief: A new Pod can preempt a Pod of the same priority.
     truth: Only Pods of lower priority are preempted.
-  fewest-victims-first:
-    belief: Preemption chooses the node with the fewest victims.
-    truth: The scheduler considers disruption budgets and the victims' priorities before their number.
   preemption-clears-the-node:
     belief: Preemption removes every lower-priority Pod from a node.
     truth: Pods that still fit alongside the new Pod are left running.

@@ -164,9 +164,6 @@ misconceptions:
   needs-a-new-pod:
     belief: Only a new Pod gets the variables of a new Service.
     truth: The kubelet sets the variables each time a container starts, so a restart in the same Pod is enough.
-  order-matters-for-names:
-    belief: A Pod can find only Services that were created before it.
-    truth: That limit applies to variables. DNS returns the Services that exist at the time of the query.
   short-name-everywhere:
     belief: A Service's short name works throughout the cluster.
     truth: It works in the Service's namespace. From other namespaces, use NAME.NAMESPACE.
@@ -176,12 +173,6 @@ misconceptions:
   connections-need-the-service:
     belief: Deleting a Service breaks its open connections.
     truth: The kernel remembers where each open TCP connection goes. Only new connections use the Service's rules.
-  address-returns:
-    belief: A recreated Service gets its old address back.
-    truth: It gets any free address, unless its manifest sets clusterIP.
-  address-can-change:
-    belief: A Service's cluster IP can be edited.
-    truth: The field is immutable. To change the address, recreate the Service.
   names-never-age:
     belief: A cached DNS record is always up to date.
     truth: A record can be stale until its TTL expires, which is 30 seconds for Services in a kubeadm cluster.
@@ -197,6 +188,3 @@ misconceptions:
   rest-follows:
     belief: After a truncated response, the server sends the rest.
     truth: The server keeps no state. The client repeats the whole query over TCP.
-  header-is-free:
-    belief: All 512 bytes of a response are available for addresses.
-    truth: The header and the question count toward the same limit.

@@ -292,15 +292,9 @@ misconceptions:
   object-goes-first:
     belief: kubectl delete removes the object, then the kubelet ends the containers.
     truth: A normal deletion only sets deletionTimestamp. The kubelet removes the object after the containers exit.
-  all-at-once:
-    belief: All containers of a Pod get SIGTERM at the same time.
-    truth: Ordinary containers do. Native sidecars follow them, in the reverse of their start order.
   same-order-as-start:
     belief: Sidecars stop first, or in the order in which they started.
     truth: They stop after the application, in the reverse of their start order.
-  sidecars-have-their-own-grace:
-    belief: Each sidecar has a grace period of its own.
-    truth: The Pod has one grace period. A sidecar gets what is left of it, or at least 2 seconds.
   terminating-gets-nothing:
     belief: A terminating Pod never gets a new connection.
     truth: When no ready endpoint is left, kube-proxy falls back to terminating endpoints that still serve.
