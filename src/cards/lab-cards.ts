@@ -90,12 +90,6 @@ function questionsByCheck(lab: Lab): Readonly<Record<string, string>> {
   );
 }
 
-function answersByGoal(lab: Lab): Readonly<Record<string, readonly string[]>> {
-  const goals = lab.predictions.length === 0 ? [] : lab.checks.filter((check) => !isPrediction(check));
-  const entries = goals.map((check) => [check.id, listAnswersRead(lab, check)] as const);
-  return Object.fromEntries(entries.filter(([, read]) => read.length > 0));
-}
-
 /** Runs a check with getters that record which answers it reads. */
 function listAnswersRead(lab: Lab, check: Check): readonly string[] {
   const read = new Set<string>();
@@ -161,7 +155,6 @@ export function benchCard(lab: Lab, words: Words, points: number, others: readon
       .map((check) => check.id),
     scopeChecks: checks.filter(({ isScope }) => isScope === true).map((check) => check.id),
     questionOf: questionsByCheck(lab),
-    answersOf: answersByGoal(lab),
     reference: { ...lab.solution, answers: answersOf(lab.solution.answers) },
     ...stageCardOf(lab, others, words),
     ...levelCardOf(lab, others, words),

@@ -38,34 +38,6 @@ services:
   source: y653ci
   linted: 5y0l2q
   text: Service
-office:
-  source: rm0vl2
-  linted: rrvjzt
-  text: 办公网
-vpn:
-  source: u3t1r8
-  linted: um0eo8
-  text: VPN
-podCidrs:
-  source: 1xidmk
-  linted: umjcrj
-  text: Pod 网段数
-podsPerNode:
-  source: fiuvte
-  linted: 3s4tg9
-  text: 每节点 Pod 数
-overlaps:
-  source: 35wjyz
-  linted: nrmt7q
-  text: '{name} {cidr} 与{other}重叠'
-zoomed:
-  source: zp3y74
-  linted: 2uhsr0
-  text: 已放大到 {cidr}
-notPrivate:
-  source: qaga4m
-  linted: qtzsra
-  text: 非私有地址
 to:
   source: 58nm0n
   linted: c4yykx

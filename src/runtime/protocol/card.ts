@@ -80,8 +80,6 @@ export interface BenchCard extends LabCard, LabLinks {
   readonly scopeChecks?: readonly string[];
   /** For each check that judges nothing but one answer, the id of that question. */
   readonly questionOf?: Readonly<Record<string, string>>;
-  /** For each other check that reads answers, the ids of their questions. */
-  readonly answersOf?: Readonly<Record<string, readonly string[]>>;
   readonly reference?: Reference;
   readonly stage?: StageCard;
   readonly level?: LevelCard;

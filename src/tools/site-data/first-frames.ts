@@ -1,4 +1,4 @@
-import { type ClusterView, digest } from "@workbook/engine";
+import { digest } from "@workbook/engine";
 import { demonstrationsOf, isPrediction, type Lab, stageStarter, starterOf } from "@workbook/labs";
 import { drawsRun, isAidedLevel } from "../../runtime/protocol/card.ts";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
@@ -23,15 +23,12 @@ export function firstFrameOf(lab: Lab): FirstFrame {
   const card = { views: lab.views, kind: lab.kind, demonstrations: demonstrationsOf(lab.id) };
   const views = viewsOfCard(card, hasEtcdMembers({ topology: lab.cluster }));
   const { world } = stageStarter(lab);
-  const dataOf = (name: ViewName): unknown =>
-    viewDataOf({ start: world, now: world, history: () => [world] }, { name, options: initialOptionsOf(name, lab.id) });
-  // Without Pods, a network lab is about hosts, which only the Network view shows.
-  const isAboutHosts =
-    views[0] === "network" && lab.picture === undefined && (dataOf("cluster") as ClusterView).workloads.length === 0;
-  const view = isAboutHosts ? "network" : openingViewAmong(views);
+  const view = openingViewAmong(views);
+  const request = { name: view, options: initialOptionsOf(view, lab.id) };
+  const data = viewDataOf({ start: world, now: world, history: () => [world] }, request);
   const live = isAidedLevel(lab) && drawsRun(lab) ? undefined : liveDrawing(lab, [world]);
   const picture = lab.level === undefined ? live : (live ?? drawStarterRun(lab));
-  return { view, data: dataOf(view), picture, digest: digest(world) };
+  return { view, data, picture, digest: digest(world) };
 }
 
 /** A level without a live picture opens with the test run of its starter. */

@@ -7,7 +7,7 @@ import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { breaksIn, findBrokenRule } from "./broken-rule.ts";
 import { findCompleteAnswer } from "./parts.ts";
 import type { LearnerAction, Result } from "./state.ts";
-import { holdsIn, isOptional, isQuestion, listSteps, type QuestionStep, type TaskStep } from "./steps.ts";
+import { holdsIn, areQuestionsOptional, isQuestion, listSteps, type QuestionStep, type TaskStep } from "./steps.ts";
 import { isSettled, judgeStep } from "./verdict.ts";
 
 export interface MarkedStep extends TaskStep {
@@ -25,7 +25,7 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
   const firstOpenIndex = result === undefined ? 0 : findFirstOpenGoal(card, result, steps);
   return steps.map((step, index) => {
     if (!isQuestion(step)) return { ...step, isFollowUp: false, isDone: index < firstOpenIndex, isAnswered: false };
-    const isFollowUp = index > lastGoalIndex && isOptional(card, step);
+    const isFollowUp = index > lastGoalIndex && areQuestionsOptional(card);
     return { ...step, isFollowUp, ...markQuestion(card, step, result) };
   });
 }

@@ -6,7 +6,7 @@ import { type BestWork, isSameWork, scoreOf } from "../../../runtime/storage/pro
 import { labText } from "../../../text/lab.ts";
 import type { TaskPosition } from "./position.ts";
 import type { LoopState, Result } from "./state.ts";
-import { isOptional, isQuestion, type QuestionStep } from "./steps.ts";
+import { areQuestionsOptional, isQuestion, type QuestionStep } from "./steps.ts";
 import { scoreText } from "../text/score.ts";
 
 /** Returns the submission with its points, as it would be saved. Undefined until the `final` report has come. */
@@ -101,7 +101,7 @@ export function restoredAnswers(
   const isOptionalAndRight = (questionId: string): boolean =>
     steps
       .filter((step) => step.question?.id === questionId)
-      .every((step) => step.isDone && isQuestion(step) && isOptional(card, step));
+      .every((step) => step.isDone && isQuestion(step) && areQuestionsOptional(card));
   const kept = Object.entries(present).filter(([questionId]) => isOptionalAndRight(questionId));
   return { ...present, ...best.answers, ...Object.fromEntries(kept) };
 }

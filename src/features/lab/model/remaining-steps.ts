@@ -2,7 +2,7 @@
 // to reach with files or commands. An optional question, without which the lab can be solved, is asked only once.
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { MarkedStep } from "./mark-steps.ts";
-import { isOptional, isQuestion } from "./steps.ts";
+import { areQuestionsOptional, isQuestion } from "./steps.ts";
 
 interface LearnerHistory {
   /** The ids of the steps that the learner has skipped. */
@@ -24,7 +24,7 @@ export function listRemainingSteps(
   const ignoredSteps = hasBegunGoals ? listStepsBeforeReachedGoal(steps) : [];
   return steps.filter((step) => {
     if (step.isDone) return false;
-    if (!isQuestion(step) || !isOptional(card, step)) return true;
+    if (!isQuestion(step) || !areQuestionsOptional(card)) return true;
     const isLeftBehind = step.isAnswered || skippedQuestions.includes(step.question) || ignoredSteps.includes(step);
     return !isLeftBehind;
   });

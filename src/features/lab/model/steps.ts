@@ -5,9 +5,8 @@ import type { Prediction, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { isForfeited } from "../../../workbench/findings/findings.ts";
 import { type QuestionPart, rowsOf } from "./parts.ts";
-import { takesFilesOrCommands, isRepair, listGoals } from "./is-solved.ts";
+import { isRepair, listGoals } from "./is-solved.ts";
 import type { Result } from "./state.ts";
-import { isSame } from "./submission.ts";
 
 /** One thing for the learner to do: answer a question or one of its rows, or reach a goal. */
 export interface TaskStep {
@@ -42,13 +41,10 @@ export function listSteps(card: BenchCard): readonly TaskStep[] {
 /** Makes a step for a question, or one for each of its rows. */
 function splitQuestion(card: BenchCard, question: Prediction): readonly QuestionStep[] {
   const { id } = question;
-  // An own check only says whether this answer is right. Another check may read the answer, and test something with it.
-  const ownChecks = card.checks.filter((check) => card.questionOf?.[check] === id);
-  const readingChecks = card.checks.filter((check) => isSame(card.answersOf?.[check], [id]));
-  const whole = { id, question, text: undefined, checks: [...ownChecks, ...readingChecks] };
-  // Only an own check says which rows are right. The others judge the answer as a whole.
-  const isJudgedByRow = ownChecks.length > 0 && readingChecks.length === 0;
-  const rows = isJudgedByRow ? rowsOf(question) : [];
+  const checks = card.checks.filter((check) => card.questionOf?.[check] === id);
+  const whole = { id, question, text: undefined, checks };
+  // Only a check says which rows are right.
+  const rows = checks.length > 0 ? rowsOf(question) : [];
   return rows.length === 0 ? [whole] : rows.map((row) => ({ ...whole, id: `${id}/${row}`, row }));
 }
 
@@ -89,25 +85,15 @@ export function isQuestion(step: TaskStep | undefined): step is QuestionStep {
   return step?.question !== undefined;
 }
 
-/** Whether the lab can be solved without this question. */
-export function isOptional(card: BenchCard, { question }: QuestionStep): boolean {
-  const isReadByGoal = Object.values(card.answersOf ?? {}).some((questionIds) => questionIds.includes(question.id));
-  const isSolvedByFilesOrCommands = isRepair(card);
-  return isSolvedByFilesOrCommands && !isReadByGoal;
+/** Whether the lab can be solved without its questions. */
+export function areQuestionsOptional(card: BenchCard): boolean {
+  return isRepair(card);
 }
 
 /** Whether it asks what the learner expects, and not for something to work out or to look up in the cluster. */
 export function isGuess(card: BenchCard, step: QuestionStep): boolean {
   const isLookedUpInCluster = card.observations?.includes(step.question.id) === true;
-  return isOptional(card, step) && !isLookedUpInCluster;
-}
-
-/** The questions whose answers a goal judges. */
-export function listInputs(card: BenchCard, { checks }: TaskStep): readonly Prediction[] {
-  const named = card.predictions.filter(({ id }) => checks.some((check) => card.answersOf?.[check]?.includes(id)));
-  if (named.length > 0) return named;
-  // In a lab without files or commands, a goal can only be about answers. As it names none, it may judge any of them.
-  return takesFilesOrCommands(card) ? [] : card.predictions;
+  return areQuestionsOptional(card) && !isLookedUpInCluster;
 }
 
 /** Whether all of these checks pass. A forfeited one counts too: it holds, but a forbidden change voids its points. */

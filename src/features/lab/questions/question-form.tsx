@@ -1,7 +1,7 @@
 import type { Answer } from "@workbook/labs";
 import type { ReactNode, SubmitEvent } from "react";
 import { isEmptyAnswer } from "../../../ui/answers/answer.ts";
-import { isOptional, type QuestionStep } from "../model/steps.ts";
+import { areQuestionsOptional, type QuestionStep } from "../model/steps.ts";
 import { isSame } from "../model/submission.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { loopText } from "../text/loop.ts";
@@ -27,7 +27,7 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
   // What the form shows: what the learner has entered, or else their stored answer.
   const draft = lab.drafts[step.id] ?? createDraft(attempt.answers, step);
   const verdict = judgeDraft(lab, step, draft);
-  const canSkip = isOptional(card, step);
+  const canSkip = areQuestionsOptional(card);
   const mayStayWrong = canSkip && verdict.kind === "wrong";
   // An answer is settled if it is right, or can only be judged together with later answers.
   const canGoOn = isSettled(verdict) || mayStayWrong;

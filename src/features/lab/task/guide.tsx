@@ -10,7 +10,6 @@ import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { LazyScorecard } from "../../project/stage/lazy-project.tsx";
 import { isQuestion } from "../model/steps.ts";
 import type { RunningLab } from "../state/use-loop.ts";
-import { GoalForm } from "../questions/goal-form.tsx";
 import { QuestionForm } from "../questions/question-form.tsx";
 import { EndingPoints, GuideNotes } from "./score-notes.tsx";
 import type { LabScore } from "../state/use-score.ts";
@@ -93,11 +92,7 @@ function CurrentStep({ lab, onRun, levelHelp }: Props & Pick<GuideProps, "levelH
           <StepText card={lab.card} step={current} onRun={onRun} exampleTarget={levelHelp.exampleTarget} />
         </div>
       </div>
-      {isQuestion(current) ? (
-        <QuestionForm key={current.id} lab={lab} step={current} />
-      ) : (
-        <GoalForm lab={lab} step={current} />
-      )}
+      {isQuestion(current) ? <QuestionForm key={current.id} lab={lab} step={current} /> : null}
       {needsContinueButton ? (
         <button type="button" onClick={lab.goOn}>
           {loopText.continue()}

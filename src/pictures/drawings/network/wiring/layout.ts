@@ -121,11 +121,3 @@ function isSame(point: Point | undefined, other: Point | undefined): boolean {
 function join(down: readonly Point[], up: readonly Point[]): readonly Point[] {
   return isSame(down.at(-2), up.at(-2)) ? join(down.slice(0, -1), up.slice(0, -1)) : [...down, ...up.toReversed()];
 }
-
-/** A frame goes from one Pod or router to the next. */
-export function splitIntoLinks({ packets: [request] }: WiringPicture): WiringPicture["packets"] {
-  const ends = (request?.stops ?? [])
-    .filter(({ at }) => at !== "uplink")
-    .filter(({ at, node }, index, all) => at !== all[index - 1]?.at || node !== all[index - 1]?.node);
-  return ends.slice(1).map((_, index) => ({ stops: ends.slice(index, index + 2), isDelivered: true }));
-}
