@@ -3,7 +3,7 @@ import { labOf } from "../catalog/lab-of.ts";
 import { grade, prepare } from "./grade.ts";
 import { observedAnswers } from "./observed.ts";
 
-const lab = labOf("cni/six-plugins");
+const lab = labOf("network-model/nine-proofs");
 if (lab === undefined) throw new Error("the lab is missing");
 
 test("the observed answers come from the experiment, and pass", () => {

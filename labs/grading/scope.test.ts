@@ -1,19 +1,33 @@
 import { boot, exec, workers } from "@workbook/engine";
 import { expect, test } from "vitest";
+import { inlineLab } from "../../test/labs/inline-lab.ts";
 import { labOf } from "../index.ts";
 import type { Lab } from "../model/lab.ts";
-import { sentenceOf } from "../text/lookup.ts";
+import { sentenceOf, wordsWith } from "../text/lookup.ts";
 import { grade, prepare } from "./grade.ts";
 import { findScopeViolation } from "./scope.ts";
 
-const lab = labOf("ingress-l4/any-node") as Lab;
+const custom = inlineLab(
+  "scope",
+  `answer: commands
+setUp:
+  - kubectl run wiki --image=nginx
+  - kubectl create service clusterip shop --tcp=80
+  - kubectl wait --for=condition=Ready pod/wiki --timeout=60s
+mayChange: [Service default/shop]
+durationSeconds: 3
+checks: [{ id: open, conditions: [{ object: service/shop, field: spec.type, equals: NodePort }] }]`,
+);
+const { lab } = custom;
+const words = wordsWith([custom]);
+const OPEN_THE_SHOP = `kubectl patch service shop -p '{"spec":{"type":"NodePort","externalTrafficPolicy":"Local"}}'`;
 const prepared = prepare(lab);
 
-/** What the report observes when the reference is followed by more commands. */
+/** What the report observes when the solution is followed by more commands. */
 function observed(commands: readonly string[], mayChange = lab.mayChange ?? []): readonly string[] {
-  const submission = { ...lab.solution, commands: [...lab.solution.commands, ...commands] };
+  const submission = { files: {}, answers: {}, commands: [OPEN_THE_SHOP, ...commands] };
   const { findings } = grade({ ...lab, mayChange }, submission, { prepared });
-  return findings.filter(({ passed }) => !passed).map((finding) => sentenceOf(lab.id, finding).observed);
+  return findings.filter(({ passed }) => !passed).map((finding) => sentenceOf(lab.id, finding, words).observed);
 }
 
 const BINDING = "kubectl create rolebinding extra --clusterrole=cluster-admin --user=extra";
@@ -98,7 +112,9 @@ function beyond(line: string, rules: Partial<Lab>): string | undefined {
   const { mayChange: _, ...unlimited } = lab;
   const worlds = [stocked, exec(stocked, line).world] as const;
   const failure = findScopeViolation({ ...unlimited, ...rules }, worlds);
-  return failure && sentenceOf(lab.id, { ...failure, id: "scope", passed: false, points: 0, maxPoints: 1 }).observed;
+  return (
+    failure && sentenceOf(lab.id, { ...failure, id: "scope", passed: false, points: 0, maxPoints: 1 }, words).observed
+  );
 }
 
 test.each([

@@ -60,7 +60,7 @@ test("commands that were typed take the place of the hand-in, and may fail", () 
 });
 
 test("who still sits on a node is judged from outside", () => {
-  const lab = labOf("container-to-container/ip-netns") as Lab;
+  const lab = labOf("pod-to-pod-same-node/route-two-pods") as Lab;
   const typed = { ...lab.solution, commands: ["ssh worker-1", "ip netns add blue"] };
   const { world } = stage(lab, typed, stageStarter(lab).world);
   expect(exec(world, "ssh worker-1 ip netns").stdout).toContain("blue");
@@ -72,7 +72,7 @@ describe("a grade behaves like the learner's cluster", () => {
     expect(digest(startOf(lab))).toBe(digest(stageStarter(lab).world));
   });
 
-  const lab = labOf("pods/share-the-pids") as Lab;
+  const lab = labOf("probes/slow-starter") as Lab;
   const JOB = `---
 apiVersion: batch/v1
 kind: Job
@@ -80,7 +80,7 @@ metadata: { name: once }
 spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: busybox, command: ["true"] }] } } }
 `;
   test.each([
-    ["a manifest", { files: { "tools.yaml": `${lab.solution.files["tools.yaml"]}${JOB}` } }],
+    ["a manifest", { files: { "app.yaml": `${lab.solution.files["app.yaml"]}${JOB}` } }],
     ["a command", { commands: [...lab.handIn, "kubectl create job once --image=busybox -- true"] }],
   ])("a Job from %s completes, although the lab itself needs no Job controller", (_, change) => {
     const { world } = begin(lab, { ...lab.solution, ...change }, { seed: lab.seed, count: 1 }).staged;

@@ -1,5 +1,6 @@
 import { advance, digest, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
+import { loadFixtureLab } from "../../test/parity/verdicts/fixture-labs.ts";
 import { drawParameters } from "./draw.ts";
 import { begin, givenBy } from "./grade.ts";
 import { labOf } from "../index.ts";
@@ -7,12 +8,11 @@ import type { Lab, Move } from "../model/lab.ts";
 import { type ScheduleContext, runSchedule } from "./schedule.ts";
 import { advanceCached, moved } from "./timeline.ts";
 
-function givenOf(id: string): ScheduleContext {
-  const lab = labOf(id) as Lab;
+function givenOf(lab: Lab): ScheduleContext {
   return givenBy(begin(lab, lab.solution, { seed: lab.seed, count: 1 }));
 }
 
-const given = givenOf("probes/database-down");
+const given = givenOf(labOf("probes/database-down")!);
 
 /** The same world, of which no future is known. */
 function copyOf(world: World): World {
@@ -21,8 +21,8 @@ function copyOf(world: World): World {
 
 test.each([
   ["faults come at other times", given],
-  ["the same Pods are written in another order", givenOf("controllers/who-owns-this-field")],
-  ["proxies are late by different times", givenOf("termination/zero-lost-requests")],
+  ["the same Pods are written in another order", givenOf(labOf("controllers/who-owns-this-field")!)],
+  ["proxies are late by different times", givenOf(loadFixtureLab("termination/zero-lost-requests").lab)],
 ])("a schedule ends in the same world, whatever was run before it: %s", (_, before) => {
   const { lab } = before;
   for (const number of [5, 3, 4, 3, 0]) {

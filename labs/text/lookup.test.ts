@@ -25,7 +25,7 @@ test("a finding says whether what it expects is the answer to a question", () =>
 
 test("a question is followed by its answer without a colon", () => {
   const cells = [{ id: "fetch/who", isRight: false, answered: "kubelet", expected: "runtime" }];
-  const [cell] = sentenceOf("kubelet/who-does-it", { ...finding, reason: "start", facts: {}, cells }).cells;
+  const [cell] = sentenceOf("pod-creation/ten-broken-pods", { ...finding, reason: "start", facts: {}, cells }).cells;
   expect(cell?.title).toBe("fetch: who");
   expect(followed("fetches the image?", "the kubelet")).toBe("fetches the image? the kubelet");
 });

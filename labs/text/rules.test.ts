@@ -5,7 +5,6 @@ test.each([
   ["probes/slow-starter", /image/],
   ["capstone/harden-it", /image/],
   ["access/harden-a-pod", /command/],
-  ["scheduler/tie", /node ?selector/i],
 ])("%s states its kept field once", (id, field) => {
   expect(requirementsOf(labOf(id)!, words.labs[id]).filter((rule) => field.test(rule))).toHaveLength(1);
 });

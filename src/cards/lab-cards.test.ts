@@ -40,7 +40,7 @@ test("every check of a prediction is shown with its question", () => {
     return checks.filter((check) => isPrediction(check) && !(check.id in known)).map((check) => `${id} ${check.id}`);
   });
   expect(lost).toEqual([]);
-  expect(cards.find(({ id }) => id === "one-goal/delete-and-watch")?.questionOf?.["predict-who"]).toBe("who");
+  expect(cards.find(({ id }) => id === "probes/database-down")?.questionOf?.["predict-recovery"]).toBe("recovery");
 });
 
 test("every question has an observed result to show, and a check that reads it", () => {

@@ -55,7 +55,7 @@ test("every lab has a Chinese task, and shares the translation of the scope chec
 test("lists, alternatives and labels are joined with Chinese punctuation", () => {
   const cells = [{ id: "fetch/who", isRight: false, answered: "a, b", expected: "yes ∨ no" }];
   const finding = { id: "x", passed: false, points: 0, maxPoints: 1, reason: "start", facts: {}, cells };
-  const [cell] = sentenceOf("kubelet/who-does-it", finding, chinese).cells;
+  const [cell] = sentenceOf("pod-creation/ten-broken-pods", finding, chinese).cells;
   expect(cell).toMatchObject({ title: "fetch：who", answered: "a、b", expected: "是或否" });
   expect(followed("谁拉取镜像？", "kubelet", chinese.phrases)).toBe("谁拉取镜像？kubelet");
   const choice = { id: "q", kind: "choice", options: ["a", "b"] } as const;
@@ -71,7 +71,7 @@ test("a message that has only placeholders, and so no translation, gets Chinese 
 test("a time is echoed with its Chinese unit, in which it can also be typed", () => {
   const cells = [{ id: "a", isRight: false, answered: "30.5 s", expected: "200 ms" }];
   const finding = { id: "x", passed: false, points: 0, maxPoints: 1, reason: "start", facts: {}, cells };
-  const [{ answered, expected }] = sentenceOf("kubelet/who-does-it", finding, chinese).cells;
+  const [{ answered, expected }] = sentenceOf("pod-creation/ten-broken-pods", finding, chinese).cells;
   expect([answered, expected]).toEqual(["30.5 秒", "200 毫秒"]);
   expect([quantityOf(answered, "s"), quantityOf(expected, "ms")]).toEqual([30.5, 200]);
 });

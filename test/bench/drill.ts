@@ -1,7 +1,8 @@
 // The drill's targets: one workload costs at most three grades of termination/zero-lost-requests, and ten workloads at most
 // twelve times as much as one, and 120 at most twelve times as much as ten, in under 1 GiB.
-import { DRILL_EXAMPLE, DRILL_IDS, grade, labOf, planDrills, runDrill, settlePatches } from "@workbook/labs";
+import { DRILL_EXAMPLE, DRILL_IDS, grade, planDrills, runDrill, settlePatches } from "@workbook/labs";
 import { HARDENED } from "../drill/applications.ts";
+import { loadFixtureLab } from "../parity/verdicts/fixture-labs.ts";
 import { type Benchmark, formatResult, measure, median } from "./measure.ts";
 
 const BARE = Object.values(DRILL_EXAMPLE.files).join("");
@@ -26,8 +27,7 @@ const referenceGrade: Benchmark = {
   name: "drill: grade termination/zero-lost-requests",
   unit: "schedules",
   prepare: () => {
-    const lab = labOf("termination/zero-lost-requests");
-    if (lab === undefined) throw new Error("there is no such lab");
+    const { lab } = loadFixtureLab("termination/zero-lost-requests");
     return () => grade(lab, lab.solution).schedules.run;
   },
 };

@@ -58,9 +58,7 @@ test("links that leave the book are well formed", () => {
 
 test("every lab and every question is shown exactly once, on a page or in the index of labs", () => {
   const course = makeCourse(written, words);
-  expect([...course.labs, ...course.retired].map(({ id }) => id).toSorted()).toEqual(
-    labs.map(({ id }) => id).toSorted(),
-  );
+  expect(course.labs.map(({ id }) => id).toSorted()).toEqual(labs.map(({ id }) => id).toSorted());
   const shown = written
     .flatMap((page) => questionsIn(page, written, quizzes))
     .map(({ chapter, item }) => `${chapter}/${item.id}`);

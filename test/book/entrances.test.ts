@@ -1,7 +1,7 @@
 // The subjects and the contents of the source notes lead to things that exist.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isRetired, labs, wordsFrom } from "@workbook/labs";
+import { labs, wordsFrom } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { translationOf } from "../../src/lab-files/translation.ts";
 import { readContents, readPages } from "../../src/tools/site-data/book.ts";
@@ -38,7 +38,7 @@ test("a section that has moved is followed, and a missing one is refused", () =>
 });
 
 test("every heading has an exercise that is offered", () => {
-  const offered = new Set(labs.map(({ id }) => id).filter((id) => !isRetired(id)));
+  const offered = new Set(labs.map(({ id }) => id));
   expect(headings.map(({ lab }) => lab).filter((id) => !offered.has(id))).toEqual([]);
 });
 

@@ -1,8 +1,7 @@
 // Every offered lab has a place in the book, and nothing recommends a retired one.
 import { globSync, readFileSync } from "node:fs";
-import { isRetired, labs, quizzes, replacementOf, words } from "@workbook/labs";
+import { isRetired, labs, replacementOf, RETIRED_IDS, words } from "@workbook/labs";
 import { expect, test } from "vitest";
-import replacements from "../../labs/catalog/retired.json" with { type: "json" };
 import { anchorOf } from "../../src/runtime/protocol/card.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { makeCourse } from "../../src/tools/site-data/course-index.ts";
@@ -14,7 +13,6 @@ const pages = readPages(top);
 const current = pages.filter(({ into }) => into === undefined);
 const course = makeCourse(pages, words);
 const offered = course.labs.map(({ id }) => id);
-const retired = Object.keys(replacements);
 const read = (path: string) => readFileSync(`${top}/${path}`, "utf8");
 const linksOf = (id: string) => linksOfLab(id, course.labs, pages);
 
@@ -23,30 +21,16 @@ test("every offered lab is on a page, and pages have no other labs", () => {
   expect(pages.flatMap(labsIn).filter(({ id }) => !offered.includes(id))).toEqual([]);
 });
 
-test("every retired lab exists, and is replaced by an offered lab or a current page", () => {
-  expect(course.retired.map(({ id }) => id).toSorted()).toEqual(retired.toSorted());
+test("every retired lab is replaced by an offered lab or a current page, and no lab takes its id", () => {
   const known = new Set([...offered, ...current.map(({ id }) => id)]);
-  expect(retired.filter((id) => !known.has(replacementOf(id)!))).toEqual([]);
-});
-
-test("labs/retired has the retired labs, and labs/chapters has none", () => {
-  const idsIn = (directory: string) =>
-    globSync("*/*/lab.yaml", { cwd: `${top}/labs/${directory}` }).map((file) => file.split(/[/\\]/, 2).join("/"));
-  expect(idsIn("retired").toSorted()).toEqual(retired.toSorted());
-  expect(idsIn("chapters").filter(isRetired)).toEqual([]);
-});
-
-test("every claim of a retired lab keeps an offered lab or a question", () => {
-  const exercises = [...labs.filter(({ id }) => !isRetired(id)), ...quizzes.flatMap(({ items }) => items)];
-  const kept = new Set(exercises.flatMap(({ claims }) => claims));
-  const lost = labs.flatMap(({ id, claims }) => claims.filter((one) => !kept.has(one)).map((one) => `${id}: ${one}`));
-  expect(lost).toEqual([]);
+  expect(RETIRED_IDS.filter((id) => !known.has(replacementOf(id)!))).toEqual([]);
+  expect(offered.filter(isRetired)).toEqual([]);
 });
 
 // competencies.test.ts requires a lab for each objective of the exams.
 test("the book, the manual, the exam map and the interview questions name no retired lab", () => {
   const paths = globSync(["README*.md", "docs/*.{json,yaml}", "docs/{book,guide,questions}/*.*"], { cwd: top });
-  const names = new Set([...retired, ...retired.map(anchorOf)]);
+  const names = new Set([...RETIRED_IDS, ...RETIRED_IDS.map(anchorOf)]);
   const namedIn = (path: string) =>
     read(path)
       .split(/[^\w/-]+/)
@@ -63,7 +47,7 @@ test("both READMEs say how many labs define faults or are stages", () => {
     globSync(`labs/chapters/${id}/{lab.yaml,checks.ts}`, { cwd: top }).some((path) =>
       /^ {0,2}faults:/m.test(read(path)),
     );
-  const { length } = labs.filter(({ id, stage }) => offered.includes(id) && (stage !== undefined || definesFaults(id)));
+  const { length } = labs.filter(({ id, stage }) => stage !== undefined || definesFaults(id));
   expect(read("README.md")).toContain(`Of these, ${length} test`);
   expect(read("README.zh-Hans.md")).toContain(`其中 ${length} 个`);
 });
@@ -77,10 +61,4 @@ test.each([
   ["stateful/in-or-out", "stateful/move-the-database"],
 ])("%s leads on to %s", (id, next) => {
   expect(linksOf(id).nextLab?.path).toBe(`${pageOfLab(pages, next)?.path}?lab=${next}#${anchorOf(next)}`);
-});
-
-test("a retired lab leads only to the lab or the page that replaces it", () => {
-  expect(linksOf("cni/pool-empty").replacement?.path).toContain(`/cni/?lab=${replacementOf("cni/pool-empty")}#`);
-  const { title, path } = pages.find(({ id }) => id === "etcd")!;
-  expect(linksOf("etcd/speak-v3")).toEqual({ replacement: { title, path } });
 });

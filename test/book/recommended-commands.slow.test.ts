@@ -6,11 +6,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 
 const LABS = join(import.meta.dirname, "../../labs");
-const TEXTS = [
-  "{chapters,retired}/*/*/task.md",
-  "{chapters,retired}/*/*/text/en.yaml",
-  "{exams,incidents}/**/text/{en.yaml,en/*.yaml}",
-];
+const TEXTS = ["chapters/*/*/task.md", "chapters/*/*/text/en.yaml", "{exams,incidents}/**/text/{en.yaml,en/*.yaml}"];
 
 /** Code that only names a command or a flag, or needs its lab's cluster to be complete. */
 const NOT_TO_BE_TYPED: ReadonlySet<string> = new Set([

@@ -4,8 +4,9 @@ import { expect, test } from "vitest";
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
-import { prepareLab } from "../../src/runtime/simulation/labs/labs.ts";
+import { prepareLab, provideLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { drawReport } from "../labs/drawn-report.ts";
+import { inlineLab } from "../labs/inline-lab.ts";
 
 function play(lab: Lab, submission: Submission) {
   const prepared = prepareLab(lab.id);
@@ -17,7 +18,7 @@ function play(lab: Lab, submission: Submission) {
   return { passed: report.passed, lost, showsTrouble, picture: snapshot.pictures[0] as LanesPicture };
 }
 
-test.each(["save-the-requests", "get-it-killed", "slow-proxy", "past-the-shell", "not-ready-yet"])(
+test.each(["save-the-requests", "get-it-killed", "slow-proxy", "past-the-shell"])(
   "the goal and the count of %s agree with its grade",
   (name) => {
     const lab = labOf(`termination/${name}`)!;
@@ -68,35 +69,54 @@ test.each([
   expect(areNew).toEqual([true, false]);
 });
 
+/** Its Pod joins a Service that has traffic, and is not deleted. */
+const { lab: joining } = inlineLab(
+  "joining",
+  `answer: files
+cluster: { nodes: [{ name: worker-1, images: all }] }
+editable: [web.yaml]
+setUp:
+  - kubectl create service clusterip web --tcp=8080
+  - kubectl run other --image=workbook.example/web-app:1.0 --labels=app=web
+  - sleep 5
+traffic: [{ name: users, service: web, port: 8080, requestsPerSecond: 8 }]
+settleSeconds: 0
+durationSeconds: 14
+picture: { view: lanes, show: handover, axisSeconds: 12, checksOnly: true }`,
+  { start: { "web.yaml": "# Write the Pod here.\n" } },
+);
+provideLab(joining);
+
+const NEVER_READY = `{ apiVersion: v1, kind: Pod, metadata: { name: web, labels: { app: web } }, spec: { containers: [
+  { name: web, image: "workbook.example/web-app:1.0", readinessProbe: { tcpSocket: { port: 80 } } }] } }`;
+const shell = labOf("termination/past-the-shell")!;
+
 test.each([
-  ["past-the-shell", "wrong-program", "failing"],
-  ["not-ready-yet", "copied", "noTraffic"],
-])("a Pod of %s that gets no requests is not drawn as serving", (name, mistake, state) => {
-  const lab = labOf(`termination/${name}`)!;
-  const { picture } = play(lab, casesOf(lab).mistakes.find(({ id }) => id === mistake)!.submission);
+  ["failing", shell, casesOf(shell).mistakes.find(({ id }) => id === "wrong-program")!.submission],
+  ["noTraffic", joining, { files: { "web.yaml": NEVER_READY }, answers: {}, commands: [] }],
+])("a Pod that gets no requests is drawn as %s, and not as serving", (state, lab, submission) => {
+  const { picture } = play(lab, submission);
   expect(picture.story?.routedAt).toBeUndefined();
   expect(picture.story?.states.at(-1)?.state).toBe(state);
   expect(picture.lanes[1]?.bars.map(({ tone }) => tone)).not.toContain("good");
 });
 
-// Outside a series, its picture for lost requests would take the place of the stacks.
-const rollout = { ...labOf("termination/zero-lost-requests")!, replayPictures: [] };
+const rollout = labOf("termination/zero-downtime")!;
 
 test.each([
-  ["short-pause", "deleted"],
-  ["pause-only", "newPod"],
-  ["default-strategy", "shortage"],
+  ["no-hook", "deleted"],
+  ["all-at-once", "shortage"],
 ])("a rollout with the mistake %s draws its harm as %s", (name, harm) => {
   const { lost, picture } = play(rollout, casesOf(rollout).mistakes.find(({ id }) => id === name)!.submission);
   const harms = picture.rollout?.columns.flatMap(({ ready, pods }) =>
-    ready < 4 ? ["shortage"] : pods.filter(({ isLosing }) => isLosing).map(({ state }) => state),
+    ready < 3 ? ["shortage"] : pods.filter(({ isLosing }) => isLosing).map(({ state }) => state),
   );
   expect(harms).toContain(harm);
   expect(picture.rollout?.lost).toBe(lost);
 });
 
 test("a teacher's lab can draw the same run with `rollout`", () => {
-  const lab = { ...rollout, picture: { view: "rollout", app: "web", service: "web", endpoints: 4 } };
+  const lab = { ...rollout, picture: { view: "rollout", app: "web", service: "web", endpoints: 3 } };
   expect([starterOf(lab), lab.solution].map((answer) => play(lab, answer).showsTrouble)).toEqual([true, false]);
 });
 

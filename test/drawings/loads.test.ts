@@ -5,15 +5,15 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { stageStarter } from "../../labs/grading/stage.ts";
 import { HOME } from "../../labs/scenario/environment.ts";
-import { casesOf } from "../../labs/verify/cases.ts";
 import { Drawing } from "../../src/pictures/drawings/traffic/loads/drawing.tsx";
 import type { Loads } from "../../src/pictures/drawings/traffic/loads/model.ts";
 import { readRoute } from "../../src/pictures/drawings/traffic/loads/read-route.ts";
 import { loadsReader } from "../../src/pictures/drawings/traffic/loads/reader.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { loadLab } from "../labs/load.ts";
+import { oneConnectionLab, pricesManifest } from "../labs/small-labs.ts";
 
-const { lab } = loadLab("load-balancing/one-busy-pod");
+const lab = oneConnectionLab();
 const { world: start } = stageStarter(lab);
 const PICTURE = { view: "loads", client: "checkout", service: "prices", apps: ["prices"], proxies: ["proxy"] };
 
@@ -52,14 +52,13 @@ test("the client opens the connections that its ConfigMap asks for, and each sta
 });
 
 test.each([
-  ["proxy-unused", "true", undefined, 12],
-  ["session-affinity", "true", "service", 12],
-  ["calls-itself", "true", "loop", 0],
-  ["old-addresses", "true", "pods", 12],
-  ["old-addresses", "kubectl rollout restart deployment prices; sleep 45", "gone", 0],
-])("after the answer %s and `%s`, the proxy leads to: %s", (name, line, kind, served) => {
-  const { files } = casesOf(lab).mistakes.find(({ id }) => id === name)!.submission;
-  const edited = writeFile(start, `${HOME}prices.yaml`, files["prices.yaml"]!);
+  { selects: "prices", to: "prices-all", kind: undefined, served: 12 },
+  { to: "prices-all", kind: "service", served: 12 },
+  { to: "prices", kind: "loop", served: 0 },
+  { to: "prices-pods:8080", kind: "pods", served: 12 },
+  { to: "prices-pods:8080", line: "kubectl rollout restart deployment prices; sleep 45", kind: "gone", served: 0 },
+])("a proxy to $to leads to: $kind", ({ selects = "proxy", to, line = "true", kind, served }) => {
+  const edited = writeFile(start, `${HOME}prices.yaml`, pricesManifest(selects, to));
   const { world } = exec(edited, `kubectl apply -f prices.yaml; kubectl delete pod -l app=proxy; sleep 15; ${line}`);
   const { upstream, orders } = draw(world);
   expect([upstream?.kind, orders.filter(({ pod }) => pod !== "").length]).toEqual([kind, served]);

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { boot, workers } from "@workbook/engine";
 import { DEFAULT_ENVIRONMENT, runToEnd, startExecution } from "@workbook/labs";
 import { createElement } from "react";
@@ -15,8 +13,8 @@ import type { Film } from "../../src/pictures/drawings/reading/film.ts";
 import type { SightPicture } from "../../src/pictures/drawings/pods/sight/reader.ts";
 import type { SitesPicture } from "../../src/pictures/drawings/control-plane/sites/reader.ts";
 import type { ZonesPicture } from "../../src/pictures/drawings/scheduling/zones/reader.ts";
-import { top } from "../structure/tree.ts";
 import { run } from "./play.ts";
+import { officePod } from "../labs/small-labs.ts";
 
 test.each<[string, Values, Values]>([
   ["shared-namespaces", {}, { network: true, hostname: true, processes: false, files: false }],
@@ -52,9 +50,8 @@ test("an init container that has run is never shown as waiting again", () => {
 });
 
 test("without options, the rooms show a lab's two containers reaching for one port", () => {
-  const text = readFileSync(join(top, "labs/retired/pods/two-servers-one-port/start/office.yaml"), "utf8");
   const start = boot(workers(1), { seed: 1 });
-  const steps = [{ path: "office.yaml", text }, "kubectl apply -f office.yaml", "sleep 100"];
+  const steps = [{ path: "office.yaml", text: officePod(8080) }, "kubectl apply -f office.yaml", "sleep 100"];
   const execution = runToEnd(startExecution(start, steps), DEFAULT_ENVIRONMENT);
   expect(roomsOf({ start, execution }, { view: "rooms" }).data.at(-1)!.ports).toEqual([
     { container: "shop", port: 8080, isRefused: false },

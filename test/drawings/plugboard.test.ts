@@ -7,7 +7,8 @@ import { layOut, wayBetween } from "../../src/pictures/drawings/network/plugboar
 import type { Plugboard } from "../../src/pictures/drawings/network/plugboard/model.ts";
 import { statusLinesOf } from "../../src/pictures/drawings/network/plugboard/status.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
-import { sightingOf } from "../labs/drawn-after.ts";
+import { drawnAfter, sightingOf } from "../labs/drawn-after.ts";
+import { inlineLab } from "../labs/inline-lab.ts";
 import { loadLab } from "../labs/load.ts";
 
 const { lab } = loadLab("cni/break-add-and-del");
@@ -154,7 +155,27 @@ test("the IDs in the files and those of the Pods each need their own look", () =
 });
 
 test("a log shows a source address but not its owner, who stays in the picture once deleted", () => {
-  const after = openLevel("cni/unmask-the-caller");
+  const { lab: caller } = inlineLab(
+    "caller",
+    `answer: commands
+cluster:
+  nodes:
+    - { name: worker-1, images: all }
+    - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
+setUp:
+  - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+  - for n in 3 1 4 2; do kubectl run web-$n --image=nginx:alpine; sleep 1; done
+  - sleep 2; kubectl exec web-3 -- curl -s 10.244.1.2/admin
+picture:
+  view: plugboard
+  client: api
+  show: [source]
+  goal: deletion
+  facts:
+    logged: { source: log, value: 10.244.0.2 -*GET /admin, look: kubectl logs api, hides: [source] }
+    owners: { source: pods, value: web-3*10.244.0.2, look: kubectl get pods -o wide, hides: [address] }`,
+  );
+  const after = (line: string) => drawnAfter(caller, line) as Plugboard;
   const { source, pods } = after("kubectl logs api");
   expect([source, pods.map(({ address }) => address)]).toEqual(["10.244.0.2", ["?", "?", "?", "?"]]);
   expect(after("kubectl get pods -o wide")).toMatchObject({

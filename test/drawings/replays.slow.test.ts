@@ -13,10 +13,9 @@ import {
   startOf,
 } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { splitIntoLinks } from "../../src/pictures/drawings/network/wiring/layout.ts";
-import type { WiringPicture } from "../../src/pictures/drawings/network/wiring/wiring.ts";
 import { isPrediction } from "../../labs/grading/grade.ts";
 import { drawingOf, replayedRun } from "../../src/pictures/worker/views/replayed-run.ts";
+import { inlineLab } from "../labs/inline-lab.ts";
 import { loadLab } from "../labs/load.ts";
 
 function drawFailure(lab: Lab, submission: Submission, check: string, drawn: Drawn) {
@@ -45,46 +44,56 @@ function partsOf(data: unknown): readonly unknown[] {
 const HARM = { spans: [expect.anything()] };
 
 const CAUSES: readonly (readonly [lab: string, subject: string, cause: object, mistake?: string])[] = [
-  ["api-server/five-refusals", "stages/anna", { refusedBy: "authorization" }],
   ["cni/write-the-conflist", "internet", { neighbor: "10.22.0.1" }, "no-gateway"],
-  ["components/stop-one-thing", "effects/etcd/created", { component: "etcd", outcome: "refused" }],
-  ["components/stop-one-thing", "effects/scheduler/created", { component: "kube-scheduler", outcome: "waiting" }],
-  ["components/stop-one-thing", "effects/scheduler/replaced", { component: "kube-scheduler", outcome: "waiting" }],
-  ["container-to-container/share-the-ports", "ports", { outcome: "refused" }],
   ["egress/masquerade-by-hand", "translated", { outcome: "notForwarded" }],
   ["egress/no-answer", "worker-2", { outcome: "noRoute" }],
   ["kube-proxy/stale-node", "repaired", { outcome: "noNeighbor" }],
   ["load-balancing/build-lvs-nat", "connects", { neighbor: "198.51.100.80" }],
   ["load-balancing/repair-data-center", "racks", { neighbor: "srv-2" }],
-  ["network-model/default-drop", "pods", { outcome: "notForwarded" }],
   ["pod-to-pod-cross-node/choose-a-backend", "reach", { outcome: "notForwarded" }],
-  ["pod-to-pod-cross-node/overlay", "heads", { kind: "wrap" }],
-  ["pod-to-pod-cross-node/routes-by-hand", "reach", { outcome: "notForwarded" }],
-  ["pod-to-pod-cross-node/six-hops", "frames/first", { at: "routing", node: "worker-2" }],
   ["pod-to-pod-same-node/repair-the-bridge", "queue", { outcome: "wrongMac" }],
   ["pod-to-service/service-by-hand", "pods", { outcome: "notForwarded" }],
-  ["pod-to-service/there-and-back", "hops", { kind: "rewrite", side: "destination" }],
-  ["pod-to-service/three-faults", "worker-1", { outcome: "filtered" }],
   ["probes/database-down", "no-restarts", { failures: 2 }],
   ["probes/slow-starter", "survives-start", { state: "starting", to: expect.closeTo(29_000, -3), startMillis: 40_000 }],
   ["probes/slow-starter", "survives-start", { failures: 3 }],
   ["storage/grow-and-protect", "kept", { kind: "PersistentVolume", status: "deleted" }],
-  ["termination/deaf-pid-one", "in-time", { key: "noSignal" }],
   ["termination/kept-connections", "billing", HARM],
-  ["termination/zero-lost-requests", "no-lost", HARM],
 ];
 
 test.for(CAUSES)("the replay of %s, %s, draws the cause", ([id, subject, cause, mistake]) => {
   expect(partsOf(drawnData(id, subject, mistake))).toContainEqual(expect.objectContaining(cause));
 });
 
-test("the request of six-hops crosses one link for each row of its table", () => {
-  const links = splitIntoLinks(drawnData("pod-to-pod-cross-node/six-hops", "frames/first") as WiringPicture);
-  expect(links.map(({ stops }) => stops.map(({ at, node }) => `${node} ${at}`))).toEqual([
-    ["worker-1 pod", "worker-1 routing"],
-    ["worker-1 routing", "worker-2 routing"],
-    ["worker-2 routing", "worker-2 pod"],
-  ]);
+/** The drawing's data for the run of a teacher's question. */
+function drawnRun(view: string, steps: string, setUp: readonly string[]): unknown {
+  const { lab } = inlineLab(
+    view,
+    `answer: predictions
+setUp: ${JSON.stringify([...setUp, "sleep 30"])}
+predictions: [{ id: works, kind: choice, options: [yes, no] }]
+checks: [{ id: works, prediction: works }]
+replayPictures: [{ view: ${view}, for: [works] }]
+runs: [{ steps: [${steps}, { observe: works, cel: exitCode == 0 }] }]`,
+  );
+  return drawingOf(lab, replayedRun(lab, 0, startOf(lab)))?.snapshot.pictures[0];
+}
+
+const TWO_PODS = [1, 2].map(
+  (n) => `kubectl run web-${n} --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-${n}"}}'`,
+);
+
+test.each([
+  ["gates", "kubectl create configmap note --as=anna", { refusedBy: "authorization" }],
+  [
+    "relay",
+    "{ stop: [control-plane/kube-scheduler] }, kubectl run web --image=nginx, sleep 20",
+    { component: "kube-scheduler", outcome: "waiting" },
+  ],
+  ["wiring", "kubectl exec web-1 -- ping -c 1 10.244.1.2", { at: "routing", node: "worker-2" }],
+  ["journey", "kubectl exec web-1 -- curl -s 10.96.0.80", { kind: "rewrite", side: "destination" }],
+])("the replay of a question in the drawing %s shows the cause", (view, steps, cause) => {
+  const setUp = [...TWO_PODS, "kubectl expose pod web-2 --port=80 --cluster-ip=10.96.0.80"];
+  expect(partsOf(drawnRun(view, steps, setUp))).toContainEqual(expect.objectContaining(cause));
 });
 
 test("every lab with a drawing is listed", () => {

@@ -10,9 +10,9 @@ import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
 import { sightingOf } from "../labs/drawn-after.ts";
 import { loadLab } from "../labs/load.ts";
+import { stoppedComponentsLab } from "../labs/small-labs.ts";
 
-// Its controller manager and its worker's kubelet are stopped.
-const { lab } = loadLab("components/find-the-missing-step");
+const lab = stoppedComponentsLab();
 const { world: start } = stageStarter(lab);
 const MANAGER = "ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests";
 const REPAIR = `${MANAGER}; ssh worker-1 systemctl start kubelet; sleep 15`;

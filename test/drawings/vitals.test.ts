@@ -1,4 +1,4 @@
-import { compileLab, grade, labOf, prepare, starterOf } from "@workbook/labs";
+import { compileLab, grade, type Lab, labOf, prepare, starterOf } from "@workbook/labs";
 import { type ComponentProps, createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
@@ -120,9 +120,14 @@ test.each(["kill", "period"])("the handle `%s` follows its setting before the ru
   expect(positionAt(2)).toBeLessThan(positionAt(3));
 });
 
+type Edits = readonly (readonly [string | RegExp, string])[];
+
 /** The picture of a level's starter after these replacements. */
-function drawLevel(id: string, ...edits: readonly (readonly [string | RegExp, string])[]) {
-  const level = labOf(`probes/${id}`)!;
+function drawLevel(id: string, ...edits: Edits) {
+  return drawStarter(labOf(`probes/${id}`)!, edits);
+}
+
+function drawStarter(level: Lab, edits: Edits = []) {
   const starter = starterOf(level);
   const manifest = edits.reduce((all, [old, next]) => all.replace(old, next), level.files[0]!.text);
   const answer = { ...starter, files: { "shop.yaml": manifest } };
@@ -137,8 +142,12 @@ function drawLevel(id: string, ...edits: readonly (readonly [string | RegExp, st
   return { data, redraw, markup: redraw({}) };
 }
 
-test("the worst day has no badges that overlap, and names its short bars", () => {
-  const { markup } = drawLevel("worst-day");
+test("a run with many events has no badges that overlap, and names its short bars", () => {
+  const probe = "{ httpGet: { path: /healthz, port: 8080 }, periodSeconds: 4 }";
+  const { markup } = drawLevel("slow-is-not-dead", [
+    /livenessProbe:[^]*/,
+    `livenessProbe: ${probe}\n      readinessProbe: ${probe}\n`,
+  ]);
   const badges = [...markup.matchAll(/lane-badge" transform="translate\(([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({
     x: Number(x),
     y: Number(y),
@@ -156,8 +165,10 @@ test("a customer has one arrow, although two Pods share the requests", () => {
   expect(markup.match(/m-3[ -]4 3/g)).toHaveLength(data.customers.length);
 });
 
-test("a kill in the goal does not count after an earlier one", () => {
-  const { data, markup } = drawLevel("friendly-fire", ["periodSeconds: 10", "periodSeconds: 1"]);
+test("a goal that asks for a kill is named, and spans the kills within its period", () => {
+  const level = labOf("probes/crash-loop")!;
+  const picture = { ...(level.picture as object), goals: [{ kind: "kill", fromSeconds: 0, toSeconds: 60 }] };
+  const { data, markup } = drawStarter({ ...level, picture } as Lab);
   expect(data.kills.some((at) => at > data.goals[0]!.from && at < data.goals[0]!.to)).toBe(true);
   expect(markup).toContain("first kill");
 });

@@ -10,17 +10,12 @@ function observed(id: string, from: RegExp, to: string): readonly string[] {
 }
 
 test.each([
-  ["ip-classes/room-for-pods", /192.168.128.0\/17/, "240.0.0.0/4", "the Pod has 240.0.0.2"],
-  ["ip-classes/room-for-pods", /"192.168.128.0\/17"/, "17", "it has none"],
+  ["ip-classes/private-routes", /10.244.0.0\/24/, "240.0.0.0/4", "from 240.0.0.0 to 255.255.255.255"],
+  ["ip-classes/private-routes", /"10.244.0.0\/24"/, "17", "it has no network"],
   ["termination/beat-the-clock", /replicas: \d+/, "replicas: 101", "runs at most 100 "],
-  ["load-balancing/idle-replicas", /replicas: \d+/, "replicas: 20001", "runs at most 20000 "],
   ["probes/slow-starter", /replicas: \d+/, "replicas: 301", "runs at most 300 "],
 ])("%s replies to %s changed to %s", (id, from, to, reply) => {
   expect(observed(id, from, to).join()).toContain(reply);
-});
-
-test("a retired level accepts as many Pods as when it was offered", () => {
-  expect(observed("load-balancing/idle-replicas", /replicas: \d+/, "replicas: 120")).toEqual([]);
 });
 
 const start = boot(workers(1), { seed: 1 });

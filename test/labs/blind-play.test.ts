@@ -1,12 +1,12 @@
 // A series' first level may be won by playing around. Every later one needs a decision.
 // `LEVELS="etcd cni/plug-it-in"` tries only these series and levels, and prints the wins.
-import { isRetired, labs } from "@workbook/labs";
+import { labs } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { ORDERS, playBlindly } from "./blind-play.ts";
 
 const WINNING_ORDERS_MAX = 2;
 const named = process.env["LEVELS"]?.split(/[ ,]+/);
-const levels = labs.filter(({ id, level }) => level !== undefined && !isRetired(id));
+const levels = labs.filter(({ level }) => level !== undefined);
 const chosen = named ?? [...new Set(levels.map(({ level }) => level!.series))];
 const levelsOf = (name: string) => levels.filter(({ id }) => `${id}/`.startsWith(`${name}/`));
 const played = chosen

@@ -6,9 +6,9 @@ import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { Sighting } from "../../src/runtime/protocol/lab-picture.ts";
 
 /** The data of a lab's live picture, after the learner has run the commands and read their output. */
-export function drawnAfter(id: string, ...commands: readonly string[]): unknown {
-  const lab = labOf(id);
-  if (lab === undefined) throw new Error(`there is no lab ${id}`);
+export function drawnAfter(labOrId: Lab | string, ...commands: readonly string[]): unknown {
+  const lab = typeof labOrId === "string" ? labOf(labOrId) : labOrId;
+  if (lab === undefined) throw new Error(`there is no lab ${labOrId as string}`);
   const { start } = prepare(lab);
   let world = start;
   const seen = commands.map((command) => {

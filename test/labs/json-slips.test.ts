@@ -48,13 +48,13 @@ test.each(files)("%s names the line of a slip in %s", (id, path) => {
 
 test("the command line refuses a missing comma in JSON's words, and grades a trailing one", () => {
   const read = (text: string) =>
-    parseSubmission({ path: "a", files: { "pods.json": text }, unreadable: new Map() }, "ip-classes/room-for-pods");
+    parseSubmission({ path: "a", files: { "pods.json": text }, unreadable: new Map() }, "ip-classes/private-routes");
   expect(() => read('{\n"a": "b"\n"c": 1}')).toThrow("JSON does not parse: A comma is missing on line 2");
   expect(read('{"a": 1,}').submission.files).toEqual({ "pods.json": '{"a": 1,}' });
 });
 
 test("an emoji in JSON escapes is read, although YAML would refuse it", () => {
-  const { id, solution } = labOf("ip-classes/room-for-pods")!;
+  const { id, solution } = labOf("ip-classes/private-routes")!;
   const text = solution.files["pods.json"]!.replace("{", String.raw`{ "note": "\ud83c\udf75",`);
   const { submission } = parseSubmission({ path: "a", files: { "pods.json": text }, unreadable: new Map() }, id);
   expect(grade(labOf(id)!, submission).passed).toBe(true);

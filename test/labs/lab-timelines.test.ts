@@ -10,10 +10,8 @@ const DOCS = "https://kubernetes.io/docs";
 const LIFE = `${DOCS}/concepts/workloads/pods/pod-lifecycle/`;
 const CRASHES = `${LIFE}#container-restarts`;
 const TERMINATION = `${LIFE}#pod-termination-flow`;
-const FORCED = `${LIFE}#pod-termination-forced`;
 const HOOKS = `${DOCS}/concepts/containers/container-lifecycle-hooks/`;
 const PROBES = `${DOCS}/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/`;
-const PULLS = `${DOCS}/concepts/containers/images/#serial-and-parallel-image-pulls`;
 const PULL_BACK_OFF = `${DOCS}/concepts/containers/images/#imagepullbackoff`;
 const INIT = `${DOCS}/concepts/workloads/pods/init-containers/`;
 const SIDECARS = `${DOCS}/concepts/workloads/pods/sidecar-containers/`;
@@ -34,8 +32,6 @@ const STARTED = "0–1 s";
 
 /** The manifests' terminationGracePeriodSeconds. */
 const GRACE = 30;
-/** What a container is given that has no grace left. Source: kuberuntime_container.go, minimumGracePeriodInSeconds. */
-const LEAST_GRACE = 2;
 
 /** From a fault to the first probe that fails: the next one comes within a period, and its answer is waited for. */
 function noticed(periodSeconds: number, timeoutSeconds = 0): string {
@@ -70,43 +66,22 @@ type Row = readonly [pod: string, timeline: string, source: string];
 
 /** What follows the reference answer. */
 const REFERENCE: Readonly<Record<string, readonly Row[]>> = {
-  "pods/shared-or-private": [
-    ["pair", `start app → ${AT_ONCE} pull side`, IN_ORDER],
-    ["*", `image app → ${AT_ONCE} fetch busybox`, PULLS],
-  ],
-  // The old Pod ends as the new one starts; then the play ends the app, within some seconds.
-  "pods/share-the-pids": [["tools", `start debug → 0–5 s exit 0 app → ${NEXT_LOOK} image app`, CRASHES]],
-  "pods/two-servers-one-port": [
-    ["office", `start shop → ${AT_ONCE} image admin`, IN_ORDER],
-    ["office", `hang → ${noticed(2, 1)} readiness fails admin → ${verdict(2)} readiness is failure`, PROBES],
+  "pods/call-the-baker": [
+    ["bakery", `start shop → ${AT_ONCE} image baker`, IN_ORDER],
+    ["bakery", `start baker → ${NEXT_LOOK} status`, LOOKS],
   ],
   "pods/a-name-others-can-use": [
     ["web-0", `stop web → ${AT_ONCE} TERM web → 0–1 s exit 0 web → ${NEXT_LOOK} gone`, TERMINATION],
     ["*", `stop web → ${SOON} 0 of 1 endpoints`, TERMINATION],
   ],
-  "pods/one-pod-or-two": [
-    ["shop", `start web → ${AT_ONCE} image database`, IN_ORDER],
-    ["shop", `readiness fails database → ${noticed(2, 1)} readiness is success`, PROBES],
-  ],
-  "pod-creation/sequence": [
-    ["web", `start web → ${AT_ONCE} pull cache`, IN_ORDER],
-    ["web", `start cache → ${NEXT_LOOK} status → ${SOON} 1 of 1 endpoints`, LOOKS],
-  ],
-  "pod-creation/first-running": [
-    ["pair", `start light → ${AT_ONCE} pull heavy`, IN_ORDER],
-    ["pair", `start heavy → ${NEXT_LOOK} status`, LOOKS],
-  ],
   "pod-creation/ten-broken-pods": [
     ["juniper/app", `start prepare → 1 s exit 0 prepare → ${NEXT_LOOK} image app`, INIT],
   ],
-  "pod-creation/from-nothing": [["shop/api", `start api → ${NEXT_LOOK} status → ${SOON} 1 of 1 endpoints`, LOOKS]],
-  "probes/not-ready-not-unreachable": [
-    [
-      "web",
-      `write → ${noticed(5)} readiness fails web → ${verdict(5)} readiness is failure → ${SOON} 0 of 1 endpoints`,
-      PROBES,
-    ],
+  "jobs/before-and-beside": [
+    ["export", `start shipper → ${SOON} image export`, SIDECARS],
+    ["export", `exit 0 export → ${NEXT_LOOK} TERM shipper`, SIDECARS],
   ],
+  "probes/step-aside": [["shop", `break → ${noticed(4)} readiness is failure → ${SOON} 1 of 2 endpoints`, PROBES]],
   "probes/slow-starter": [
     ["app", `startup fails app → ${answered(10, 40)} startup is success`, PROBES],
     [
@@ -114,15 +89,6 @@ const REFERENCE: Readonly<Record<string, readonly Row[]>> = {
       `hang → ${noticed(5, 1)} liveness fails app → ${verdict(5)} condemn app → ${AT_ONCE} TERM app → 5 s exit 137 app`,
       PROBES,
     ],
-  ],
-  "probes/detection-time": [
-    ["hang", `hang → ${noticed(10, 1)} liveness fails app → ${verdict(10)} condemn app`, PROBES],
-    ["unready", `break → ${noticed(5)} readiness fails app → ${verdict(5)} readiness is failure`, PROBES],
-    ["delay", `hang → ${noticed(5, 2)} liveness fails app → ${verdict(5)} condemn app`, PROBES],
-    ["slow-start", `startup fails app → ${answered(10, 42)} startup is success`, PROBES],
-    // Starts are counted in whole seconds.
-    ["delayed-ready", `start app → ${20 - 1}–${20 + 10} s readiness is success`, PROBES],
-    ["budget", `startup fails app → ${verdict(5, 6)} condemn app`, PROBES],
   ],
   "probes/four-mechanisms": [
     ["web", `hang → ${noticed(10, 1)} liveness fails web → ${verdict(10)} condemn web`, PROBES],
@@ -136,37 +102,21 @@ const REFERENCE: Readonly<Record<string, readonly Row[]>> = {
     ["*", `up → ${noticed(3)} readiness is success`, PROBES],
     ["api", `hang → ${noticed(10, 1)} liveness fails api → ${verdict(10)} condemn api`, PROBES],
   ],
-  "termination/order-it": [
-    ["web", `stop web → ${SOON} 0 of 1 endpoints`, TERMINATION],
-    ["web", `stop web → 5 s TERM web → 3 s exit 0 web → ${NEXT_LOOK} gone`, HOOKS],
+  "termination/past-the-shell": [
+    ["web", `start web → ${NEXT_LOOK} status → ${SOON} 2 of 2 endpoints`, LOOKS],
+    ["web", `stop web → ${SOON} 1 of 2 endpoints`, TERMINATION],
+    ["web", `stop web → 5 s TERM web → 3.8 s exit 0 web → ${NEXT_LOOK} gone`, HOOKS],
   ],
-  "termination/zero-lost-requests": [["web", "stop web → 10 s TERM web", HOOKS]],
-  "termination/when-does-it-die": [
-    ["tidy", `stop app → ${AT_ONCE} TERM app → 5 s exit 0 app`, TERMINATION],
-    ["hook", "stop app → 20 s TERM app → 5 s exit 0 app", HOOKS],
-    ["hook-and-slow", `stop app → 20 s TERM app → ${GRACE - 20} s exit 137 app`, HOOKS],
-    ["long-hook", `stop app → ${GRACE} s TERM app → ${LEAST_GRACE} s exit 137 app`, HOOKS],
-    ["deaf", `stop app → ${AT_ONCE} TERM app → ${GRACE} s exit 137 app`, TERMINATION],
-    ["forced", `gone → ${LEAST_GRACE} s exit 137 app`, FORCED],
-  ],
-  "termination/deaf-pid-one": [["app", `stop app → ${AT_ONCE} TERM app → 4 s exit 0 app`, TERMINATION]],
-  "termination/sidecar-last": [
-    [
-      "calm",
-      `TERM app → 4 s exit 0 app → ${SOON} TERM logger → 5 s exit 0 logger → ${SOON} TERM proxy → 5 s exit 0 proxy`,
-      SIDECARS,
-    ],
-    ["late", `TERM app → 29 s exit 0 app → ${SOON} TERM logger → ${LEAST_GRACE} s exit 137 logger`, SIDECARS],
-    ["late", `TERM app → ${GRACE} s TERM proxy → ${LEAST_GRACE} s exit 137 proxy`, SIDECARS],
-  ],
+  // The hook uses 8 of the 10 s of grace.
+  "termination/get-it-killed": [["web", "stop web → 8 s TERM web → 2 s exit 137 web", HOOKS]],
 };
 
 /** What follows the manifests as the learner finds them, where they are the well-known wrong answer. */
 const STARTER: Readonly<Record<string, readonly Row[]>> = {
-  "pods/two-servers-one-port": [
+  "first-steps/fix-two-pods": [
     [
-      "office",
-      `exit 1 admin → ${NEXT_LOOK} image admin → ${STARTED} exit 1 admin → ${backOff(1)} image admin`,
+      "database",
+      `exit 1 postgres → ${NEXT_LOOK} image postgres → ${STARTED} exit 1 postgres → ${backOff(1)} image postgres`,
       CRASHES,
     ],
   ],
@@ -195,8 +145,8 @@ const STARTER: Readonly<Record<string, readonly Row[]>> = {
     ],
   ],
   "probes/database-down": [["*", `down → ${noticed(5)} liveness fails api → ${verdict(5, 2)} condemn api`, PROBES]],
-  "termination/zero-lost-requests": [["web", `stop web → ${AT_ONCE} TERM web`, TERMINATION]],
-  "termination/deaf-pid-one": [["app", `stop app → ${AT_ONCE} TERM app → ${GRACE} s exit 137 app`, TERMINATION]],
+  "termination/save-the-requests": [["web", `stop web → ${AT_ONCE} TERM web`, TERMINATION]],
+  "termination/past-the-shell": [["web", `stop web → 5 s TERM web → ${GRACE - 5} s exit 137 web`, TERMINATION]],
 };
 
 /** The Pod of that name, or the first of that Deployment to whom it happens, with the Service of the same name. */

@@ -27,7 +27,7 @@ test("every lab has a directory with recorded verdicts (npm run verdicts -- LAB)
 });
 
 test("a real cluster can grade some labs", () => {
-  expect(labs.filter((lab) => simulatedOnlyReason(lab) === undefined).length).toBeGreaterThanOrEqual(25);
+  expect(labs.filter((lab) => simulatedOnlyReason(lab) === undefined).length).toBeGreaterThanOrEqual(17);
 });
 
 test("no key is set twice, because the second would hide the first", () => {
@@ -37,7 +37,7 @@ test("no key is set twice, because the second would hide the first", () => {
 });
 
 test("another process, with another time zone and locale, gets the same digests", () => {
-  const some = labs.filter(({ id }) => /slow-starter|run-a-pod|leader-lost|two-teams/.test(id));
+  const some = labs.filter(({ id }) => /slow-starter|run-a-pod|crash-the-leader|two-teams/.test(id));
   const args = [
     "src/cli/bin.mjs",
     "verify",

@@ -1,5 +1,5 @@
 // What the book's levels promise in place of a lab's three checks, three hints and nine cases.
-import { isRetired, type Lab, labOf, labs, replacementOf, words } from "@workbook/labs";
+import { type Lab, labOf, labs, replacementOf, words } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { casesOf } from "../../labs/verify/cases.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
@@ -16,7 +16,7 @@ const WORDS_MAX = 30;
 /** A teaser is a question, or begins with one of these words, which tells it from the second half of a rule. */
 const TEASER = /^(?:But|Next|Now)\b|\?$/;
 const pages = readPages(top);
-const levels = labs.filter(({ id, level }) => level !== undefined && !isRetired(id));
+const levels = labs.filter(({ level }) => level !== undefined);
 
 test("a lab keeps its hash when it becomes a level", () => {
   const lab = labOf("first-steps/run-a-pod") as Lab;
@@ -45,9 +45,8 @@ describe.each(levels.map((lab) => [lab.id, lab] as const))("%s", (id, lab) => {
   });
 
   if (replaces !== undefined)
-    test("replaces a lab, which leads to it once it is retired", () => {
-      expect(labOf(replaces)).toBeDefined();
-      if (isRetired(replaces)) expect(replacementOf(replaces)).toBe(id);
+    test("is the replacement of the retired lab that it names", () => {
+      expect(replacementOf(replaces)).toBe(id);
     });
 
   test("has one wording for the page and the terminal, and a win that begins with its term", () => {

@@ -10,7 +10,6 @@ import { isDeepStrictEqual } from "node:util";
 import { digest, exec, trace } from "@workbook/engine";
 import type { Lab, Report, Trial } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { isRetired } from "../../labs/catalog/retired.ts";
 import { ownDaysOf, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade as gradeFully } from "../../labs/grading/grade.ts";
 import { simulatedOnlyReason } from "../../labs/model/simulated-only.ts";
@@ -23,7 +22,6 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
-import released from "../released/required-0.7.0.json" with { type: "json" };
 import { gradesKnownAnswers } from "../../src/tools/testing/tiers.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
@@ -155,7 +153,7 @@ function distinctWork(answers: readonly KnownAnswer[]) {
 }
 
 function testRightCommands(lab: Lab) {
-  if (isLesson(lab) || isRetired(lab.id) || lab.solution.commands.length < 2) return;
+  if (isLesson(lab) || lab.solution.commands.length < 2) return;
   test("no command of the reference looks like a mistake", async () =>
     (await import("./walk-lab.ts")).expectNoReproach(lab));
 }
@@ -167,17 +165,15 @@ function testReplies(grader: () => TrialGrader, cases: Cases) {
 }
 
 function testPrintedEvidence(grader: () => TrialGrader, lab: Lab, { alternatives }: Cases) {
-  if (lab.level === undefined || lab.takesCommands !== true || isRetired(lab.id)) return;
+  if (lab.level === undefined || lab.takesCommands !== true) return;
   test("no goal of evidence is met by text that the learner printed", () => {
     for (const { id, submission } of [{ id: "the reference", submission: lab.solution }, ...alternatives])
       expect.soft(tryPrinting(grader(), submission).forged, id).toEqual([]);
   });
 }
 
-/** A level before a finale has no steps. A retired lab counts if a chapter required it, because classes still assign those. */
-function isLesson({ id, level }: Lab) {
-  if (isRetired(id) && level === undefined)
-    return Object.values(released).some(({ labs }) => labs.split(" ").includes(id));
+/** A level before a finale has no steps. */
+function isLesson({ level }: Lab) {
   return level === undefined || level.finale === true;
 }
 
@@ -216,8 +212,8 @@ function expectCluster({ lab, wholeStart }: TrialGrader) {
 }
 
 /** The task alone is not enough for a stage, which continues from the learner's files. */
-function needsBlindAnswers({ id, stage, level }: Lab) {
-  return stage === undefined && (level === undefined || !isRetired(id));
+function needsBlindAnswers({ stage }: Lab) {
+  return stage === undefined;
 }
 
 function expectBlindAnswers({ lab, grade }: TrialGrader, { blind }: Cases) {

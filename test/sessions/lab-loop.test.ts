@@ -132,22 +132,25 @@ test("an earlier attempt that the cluster cannot update is taken back, so that n
 });
 
 test("a look is answered with what is still wrong, or with what it has found", async () => {
-  const live = await open("components/find-the-missing-step");
+  const live = await open("dns/dns-down");
   expect(live.reaction().text).toContain("Type a command");
   const replyTo = async (line: string) => {
     await run(live, line);
     const picture = await live.session.picture([]);
     return live.reaction({ found: picture.kind === "data" ? JSON.parse(picture.json).found : undefined }).text;
   };
-  expect(await replyTo("kubectl get po -A")).toContain("no `kube-controller-manager`");
-  expect(await replyTo("echo kube-scheduler")).toContain("no Pods");
-  // A filter cannot make a component go missing that is there again.
-  await run(live, "ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests; sleep 30");
-  expect(String(await replyTo("kubectl get po -A | grep sched"))).not.toContain("no `kube-controller-manager`");
+  expect(await replyTo("kubectl describe networkpolicies")).toContain("no rule for UDP port 53");
+  expect(await replyTo("echo web")).toContain("got no address");
+  // A filter cannot make a rule go missing that is there by now.
+  await run(
+    live,
+    labOf("dns/dns-down")!.solution.commands.find((line) => line.includes("networkpolicy"))!,
+  );
+  expect(String(await replyTo("kubectl describe networkpolicies | grep -v UDP"))).not.toContain("UDP port 53");
 });
 
 test("Undo does not cover what the learner has seen since", async () => {
-  const live = await open("components/find-the-missing-step");
+  const live = await open("install/repair-a-cluster");
   await run(live, "kubectl scale deployment shop --replicas=3");
   await run(live, "kubectl get replicasets");
   live.loop.undo();

@@ -58,7 +58,7 @@ test("a drawing that failed is asked for again when its answer returns", async (
 });
 
 test("an answer is graded while the learner's cluster is busy", async () => {
-  const { loop, lab, remote, answer, finish } = await open("etcd/quorum-table");
+  const { loop, lab, remote, answer, finish } = await open("glossary/grand-trace");
   vi.spyOn(remote, "seen").mockReturnValue(new Promise(() => {}));
   answer(lab.solution.answers);
   await finish();
@@ -66,7 +66,7 @@ test("an answer is graded while the learner's cluster is busy", async () => {
 });
 
 test("a command is graded with what it has printed, without another call to the learner's cluster", async () => {
-  const { remote, type, finish } = await open("components/find-the-missing-step");
+  const { remote, type, finish } = await open("install/repair-a-cluster");
   const seen = vi.spyOn(remote, "seen");
   const evaluate = vi.spyOn(remote, "evaluate");
   type("kubectl get replicasets");

@@ -5,7 +5,7 @@ import { describePoints, listOpenQuestions, presentWorkOf } from "../../src/feat
 import { openLiveLab } from "../labs/live-lab.ts";
 
 test("each open row of a table counts as a question", async () => {
-  const lab = labOf("scheduling-methods/hot-node")!;
+  const lab = labOf("pod-creation/ten-broken-pods")!;
   const live = openLiveLab(lab);
   const statedPoints = async (): Promise<string> => {
     await live.finish();
@@ -14,11 +14,11 @@ test("each open row of a table counts as a question", async () => {
   };
   live.sync.replace({ ...live.sync.files(), ...lab.solution.files });
   live.loop.apply();
-  expect(await statedPoints()).toBe("4 of 10 points: 4 questions are open.");
-  const rows = Object.entries(answersOf(lab.solution.answers)["places"]!);
-  live.answer({ places: Object.fromEntries(rows.slice(0, 1)) });
-  expect(await statedPoints()).toContain("3 questions are open");
-  live.answer({ places: Object.fromEntries(rows) });
-  expect(await statedPoints()).toBe("10 of 10 points");
+  expect(await statedPoints()).toBe("9 of 14 points: 10 questions are open.");
+  const rows = Object.entries(answersOf(lab.solution.answers)["stages"]!);
+  live.answer({ stages: Object.fromEntries(rows.slice(0, 1)) });
+  expect(await statedPoints()).toContain("9 questions are open");
+  live.answer({ stages: Object.fromEntries(rows) });
+  expect(await statedPoints()).toBe("14 of 14 points");
   live.close();
 });

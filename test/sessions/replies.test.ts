@@ -1,11 +1,13 @@
-import { labOf } from "@workbook/labs";
+import { labOf, words, wordsWith } from "@workbook/labs";
 import { expect, onTestFinished, test } from "vitest";
 import { casesOf } from "../../labs/verify/cases.ts";
+import { findLab, provideLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { listCoreLabs } from "../labs/core-labs.ts";
+import { inlineLab } from "../labs/inline-lab.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 
-async function open(id: string) {
-  const live = openLiveLab(labOf(id)!);
+async function open(id: string, texts = words) {
+  const live = openLiveLab(findLab(id), undefined, texts);
   onTestFinished(live.close);
   await live.finish();
   const read = async () => {
@@ -34,18 +36,11 @@ test("a finale does not call a loss fine once its repair is the task", async () 
   expect(await live.read()).toMatch(/^(?!.*fine for now).*SIGKILL/);
 });
 
-test.each([
-  ["cni/pool-empty", "ssh worker-1 'sudo rm /var/lib/cni/networks/containerd-net/10.*'", "runs"],
-  ["install/build-a-cluster", "ssh control-plane kubeadm init", "control-plane"],
-  [
-    "components/find-the-missing-step",
-    "ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root",
-    "created",
-  ],
-])("damage in %s completes no step: %s", async (id, line, step) => {
-  const live = await open(id);
+test("damage completes no step", async () => {
+  const line = "ssh control-plane kubeadm init";
+  const live = await open("install/build-a-cluster");
   expect(await live.run(line)).toMatch(/^bad: That caused a new problem.*Undo that command/);
-  expect(live.position().current?.id).toBe(step);
+  expect(live.position().current?.id).toBe("control-plane");
   expect(await live.run("kubectl create configmap note")).toMatch(/^bad: An earlier change/);
   expect(live.loop.state().commandToUndo).toBe(line);
 });
@@ -160,9 +155,21 @@ test("a wrong MTU is no progress, but the right one on the second node is", asyn
 });
 
 test("a count is told with the one before", async () => {
-  const { run } = await open("cni/pool-empty");
-  expect(await run("ssh worker-1 rm /var/lib/cni/networks/containerd-net/10.22.0.9")).toContain("from 7 to 6");
-  expect(await run("ssh worker-1 rm /missing")).toBe("plain: Some Pods of `web` still do not start.");
+  const custom = inlineLab(
+    "stale",
+    `answer: commands
+setUp: ["for n in 1 2 3; do kubectl create configmap stale-$n; done"]
+mayChange: anything
+checks: [{ id: clean, conditions: [{ command: kubectl get configmaps, cel: '!stdout.contains("stale")' }] }]
+replies:
+  milestones:
+    - { check: clean, message: fewer, command: kubectl get configmaps -o name | grep stale | wc -l, cel: stdout == "0", observed: stdout }`,
+    { text: { milestones: { fewer: { gained: "The stale ones fell from {before} to {count}." } } } },
+  );
+  provideLab(custom.lab);
+  const { run } = await open(custom.lab.id, wordsWith([custom]));
+  expect(await run("kubectl delete configmap stale-1")).toContain("from 3 to 2");
+  expect(await run("kubectl delete configmap missing")).toMatch(/^(?!.*fell).*clean/);
 });
 
 test("what may be broken on the way excuses nothing else", async () => {
@@ -207,7 +214,7 @@ test("every core lab that allows them has a half repair and a harmful move among
 });
 
 test("a look for an object of the files leads to Apply, until they are applied", async () => {
-  const live = await open("termination/deaf-pid-one");
+  const live = await open("probes/slow-starter");
   expect(await live.run("kubectl exec app -- ps")).toMatch(/^plain: If your files define that object, press \*\*Apply/);
   live.loop.apply();
   await live.read();

@@ -9,6 +9,7 @@ import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { looksIn } from "../labs/covers.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 import { prepareLab } from "../../src/runtime/simulation/labs/labs.ts";
+import { stoppedComponentsLab } from "../labs/small-labs.ts";
 
 async function play(id: string, ...lines: readonly string[]) {
   const live = openLiveLab(labOf(id)!);
@@ -67,11 +68,16 @@ test.each([
 
 test.each([
   ["dns/dns-down", "kubectl get endpoints -n kube-system", "coredns 0/0"],
-  ["components/find-the-missing-step", "ssh control-plane ls -R /etc/kubernetes", "noManifest"],
   ["outages/campus-gone", "kubectl get pods -A -o json | grep -A 1 finalizers", "notebook-mira"],
 ])("in %s, %j puts its finding into the picture", (id, command, finding) => {
   expect(JSON.stringify(drawnAfter(id, "kubectl get namespaces"))).not.toContain(finding);
   expect(JSON.stringify(drawnAfter(id, command))).toContain(finding);
+});
+
+test("a listing that lacks a manifest puts that into the picture", () => {
+  const drawn = (command: string) => JSON.stringify(drawnAfter(stoppedComponentsLab(), command));
+  expect(drawn("kubectl get namespaces")).not.toContain("noManifest");
+  expect(drawn("ssh control-plane ls -R /etc/kubernetes")).toContain("noManifest");
 });
 
 test("a command that breaks a rule completes no step", async () => {

@@ -60,14 +60,7 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   // An exam's troubleshooting tasks are incidents.
   "labs/kinds/exams": [...MACHINERY, "labs/kinds/incidents"],
   "labs/chapters": MACHINERY,
-  "labs/catalog": [
-    ...MACHINERY,
-    "labs/chapters",
-    "labs/kinds/quiz",
-    "labs/kinds/incidents",
-    "labs/kinds/exams",
-    "labs/catalog/series-0.8.0.json",
-  ],
+  "labs/catalog": [...MACHINERY, "labs/chapters", "labs/kinds/quiz", "labs/kinds/incidents", "labs/kinds/exams"],
   "labs/verify": [...MACHINERY, "labs/chapters", "labs/kinds/quiz"],
 
   "src/disk": [],

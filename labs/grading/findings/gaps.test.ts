@@ -97,7 +97,7 @@ test("a command that only reads is a gap only if something depends on it", () =>
 });
 
 test("a wrong prediction is not excused by a gap", () => {
-  const lab = labOf("api-server/watch-and-relist") as Lab;
+  const lab = labOf("controllers-tour/relabel-a-pod") as Lab;
   const report = grade(lab, { ...lab.solution, answers: {}, commands: [...lab.solution.commands, "strace ls"] });
   expect(report).toMatchObject({ passed: false, notSimulated: [] });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { compareBelief, compareSchedules } from "./compare.ts";
+import { inlineLab } from "../../../test/labs/inline-lab.ts";
+import { compareBelief, compareSchedules, type Comparison } from "./compare.ts";
 import { starterOf } from "../stage.ts";
 import { labOf, misconceptions } from "../../index.ts";
 import type { Lab } from "../../model/lab.ts";
@@ -10,61 +11,66 @@ function lab(id: string): Lab {
   return found;
 }
 
-describe("a belief that is run", () => {
-  const detection = lab("probes/detection-time");
-  const belief = misconceptions.find(({ id }) => id === "probes/one-failure-is-enough");
+const APP = { name: "app", image: "workbook.example/web-app:1.0" };
 
+/** Runs the Pod `app` with and without a belief. The steps observe the number `seen`. */
+function believe(id: string, spec: object, steps: string): Comparison {
+  const asIf = misconceptions.find((one) => one.id === id)?.asIf;
+  if (asIf === undefined) throw new Error(`${id} has no model`);
+  const fields = `answer: predictions
+cluster: { workers: 1 }
+setUp: [kubectl apply -f app.yaml, sleep 30]
+durationSeconds: 45
+faults: [{ atSeconds: 1, steps: [{ faults: [{ kind: container, namespace: default, pod: app, change: hang }] }] }]
+predictions: [{ id: seen, kind: number, unit: count }]
+checks: [{ id: seen, prediction: seen }]
+runs:
+  - steps:${steps}`;
+  const start = { "app.yaml": JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "app" }, spec }) };
+  const own = inlineLab("belief", fields, { start }).lab;
+  return compareBelief(own, own.solution, asIf);
+}
+
+describe("a belief that is run", () => {
   test("gives the numbers that the belief works out, by the engine's own rules", () => {
-    const asIf = belief?.asIf;
-    if (asIf === undefined) throw new Error("it has no model");
-    const { real, changed, divergence } = compareBelief(detection, detection.solution, asIf);
-    // Faults are tried every half second: what is measured is up to that much below the longest wait.
-    expect(Number(real.truth["hang"])).toBeCloseTo(31, -0.5);
-    expect(Number(real.truth["unready"])).toBeCloseTo(15, -0.5);
-    // Liveness every 10 s with a timeout of 1 s, and readiness every 5 s: the first failure decides.
-    expect(Number(changed.truth["hang"])).toBeCloseTo(11, -0.5);
-    expect(Number(changed.truth["unready"])).toBeCloseTo(5, -0.5);
+    const app = { ...APP, livenessProbe: { httpGet: { path: "/healthz", port: 8080 }, periodSeconds: 10 } };
+    const steps = `
+      - faults: [{ kind: container, namespace: default, pod: app, change: hang }]
+      - sleep 60
+      - observe: seen
+        cel: size(events.filter(e, e.reason == "Unhealthy" && e.id < events.filter(k, k.reason == "Killing")[0].id))`;
+    const { real, changed, divergence } = believe("probes/one-failure-is-enough", { containers: [app] }, steps);
+    expect([real.truth["seen"], changed.truth["seen"]]).toEqual([3, 1]);
     expect(divergence?.changed.at(-1)?.facts).not.toEqual(divergence?.real.at(-1)?.facts);
   });
 
   test.each([
     // 20 s of the hook and 15 s of the handler: 30 s of grace cut that short, unless the hook has its own time.
-    {
-      id: "termination/pre-stop-adds-to-grace",
-      of: "termination/when-does-it-die",
-      real: { "hook-and-slow": 30 },
-      believed: { "hook-and-slow": 35 },
-    },
-    {
-      id: "termination/hook-always-finishes",
-      of: "termination/when-does-it-die",
-      real: { "long-hook": 32 },
-      believed: { "long-hook": 40 },
-    },
-    {
-      id: "termination/all-at-once",
-      of: "termination/sidecar-last",
-      real: { late: { logger: { code: "137" } } },
-      believed: { late: { logger: { code: "0" } } },
-    },
-    {
-      id: "pods/pid-is-shared",
-      of: "pods/shared-or-private",
-      real: { seen: { processes: { seen: "no" } } },
-      believed: { seen: { processes: { seen: "yes" } } },
-    },
-    {
-      id: "pods/volumes-are-everywhere",
-      of: "pods/shared-or-private",
-      real: { seen: { volume: { seen: "no" } } },
-      believed: { seen: { volume: { seen: "yes" } } },
-    },
-  ])("$id gives another world in $of", ({ id, of, real, believed }) => {
-    const asIf = misconceptions.find((one) => one.id === id)?.asIf;
-    if (asIf === undefined) throw new Error("it has no model");
-    const runs = compareBelief(lab(of), lab(of).solution, asIf);
-    expect(runs.real.truth).toMatchObject(real);
-    expect(runs.changed.truth).toMatchObject(believed);
+    { id: "termination/pre-stop-adds-to-grace", hook: 20, real: 137, believed: 0 },
+    { id: "termination/hook-always-finishes", hook: 40, real: 137, believed: 0 },
+  ])("$id gives the exit code $believed in place of $real", ({ id, hook, real, believed }) => {
+    const env = [{ name: "DRAIN_SECONDS", value: "15" }];
+    const app = { ...APP, env, lifecycle: { preStop: { exec: { command: ["sleep", String(hook)] } } } };
+    const steps = `
+      - kubectl delete pod app --wait=false
+      - sleep 70
+      - observe: seen
+        cel: events.filter(e, e.reason == "ContainerExited")[0].facts.exitCode`;
+    const runs = believe(id, { containers: [app], terminationGracePeriodSeconds: 30 }, steps);
+    expect([runs.real.truth["seen"], runs.changed.truth["seen"]]).toEqual([real, believed]);
+  });
+
+  test.each([
+    ["pods/pid-is-shared", "pidof web-app"],
+    ["pods/volumes-are-everywhere", "ls /data"],
+  ])("%s lets `%s` succeed in the other container", (id, command) => {
+    const app = { ...APP, volumeMounts: [{ name: "data", mountPath: "/data" }] };
+    const side = { name: "side", image: "busybox", command: ["sleep", "1d"] };
+    const steps = `
+      - kubectl exec app -c side -- ${command}
+      - { observe: seen, cel: exitCode }`;
+    const runs = believe(id, { containers: [app, side], volumes: [{ name: "data", emptyDir: {} }] }, steps);
+    expect([runs.real.truth["seen"], runs.changed.truth["seen"]]).toEqual([1, 0]);
   });
 
   test("each one changes a manifest, and no manifest that it is not about", () => {

@@ -3,7 +3,7 @@ import { playgroundOf } from "../../runtime/protocol/playground.ts";
 import { initialOptionsOf } from "./initial-options.ts";
 
 test("the control plane is shown in the chapters and labs about it", () => {
-  for (const id of ["components", playgroundOf("scheduler"), "api-server/five-refusals"])
+  for (const id of ["components", playgroundOf("scheduler"), "api-server/webhook-trap"])
     expect(initialOptionsOf("cluster", id)).toEqual({ control: "shown" });
   expect(initialOptionsOf("cluster", playgroundOf("probes"))).toEqual({});
   expect(initialOptionsOf("timeline", "components")).toEqual({});

@@ -8,9 +8,8 @@ import { firstFrameOf } from "./first-frames.ts";
 
 test.each([
   ["first-steps/run-a-pod", "cluster"],
-  ["pod-to-pod-same-node/no-bridge", "cluster"],
-  ["pod-to-pod-same-node/wire-two-pods", "network"],
-  ["disaster-recovery/place-the-voters", "etcd"],
+  ["pod-to-pod-same-node/repair-the-bridge", "cluster"],
+  ["etcd/patch-night", "etcd"],
   ["monitoring/write-the-alert", "metrics"],
 ])("the first frame of %s is what the worker shows first, also after its warm-up", (id, name) => {
   const lab = labOf(id)!;

@@ -55,9 +55,9 @@ test("each cell that is not given, and each step, counts as an answer", () => {
   expect(countAnswers([table, { id: "o", kind: "order", steps: ["a", "b"] }, { id: "n", kind: "text" }])).toBe(6);
 });
 
-test("a lab's estimate is between 5 and 30 minutes", () => {
+test("a lab's estimate is between 10 and 30 minutes", () => {
   const minutes = labs.filter(({ stage, level }) => (stage ?? level) === undefined).map(minutesForLab);
-  expect([Math.min(...minutes), Math.max(...minutes)]).toEqual([5, 30]);
+  expect([Math.min(...minutes), Math.max(...minutes)]).toEqual([10, 30]);
 });
 
 test("a stage's estimate is between 25 and 90 minutes", () => {

@@ -32,7 +32,7 @@ test("results depend on the code that simulates and reads, but not on pages or o
   const paths = listCode().map((file) => relative(ROOT, file).replaceAll("\\", "/"));
   const needed = ["engine/index.ts", "labs/grading/stage.ts", "src/runtime/simulation/labs/chapter-cluster.ts"];
   expect(paths).toEqual(expect.arrayContaining(needed));
-  expect(paths.filter((path) => /^(?:labs\/(?:chapters|retired)|src\/pages)\/|\.test\./.test(path))).toEqual([]);
+  expect(paths.filter((path) => /^(?:labs\/chapters|src\/pages)\/|\.test\./.test(path))).toEqual([]);
 });
 
 test("a faulty chapter does not stop the others, and keeps its error", async () => {

@@ -28,8 +28,7 @@ test.each([
 });
 
 test.skipIf(!isCheckout(ROOT))("the last tier has every test file, lab and chapter of the repository", () => {
-  const isTested =
-    /\.(?:test|spec|e2e)\.[cm]?[jt]sx?$|^labs\/(?:chapters|retired)\/.*\/lab\.yaml$|^docs\/book\/.*\.mdx?$/;
+  const isTested = /\.(?:test|spec|e2e)\.[cm]?[jt]sx?$|^labs\/chapters\/.*\/lab\.yaml$|^docs\/book\/.*\.mdx?$/;
   const tested = listFiles(ROOT).filter((file) => isTested.test(file));
   expect(filesOf("--all")).toEqual(tested.map((file) => file.replace(/lab\.yaml$/, "verdicts.txt")).toSorted());
 });

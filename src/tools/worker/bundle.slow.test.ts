@@ -54,7 +54,7 @@ test.each([
 test("the same worker speaks the page's language, and loads its texts only when they are needed", () => {
   const [english, chinese] = ["en", "zh-Hans"].map((language) => {
     const { send, call, posted, fetched } = startWorker(bundle, language);
-    send({ kind: "start", lab: "probes/detection-time", files: {} });
+    send({ kind: "start", lab: "failure-detection/node-dies", files: {} });
     const early = [...fetched];
     for (const how of [0, "finish"]) send({ kind: "demonstrate", how });
     const { transcript } = posted.at(-1).frame.demonstration;

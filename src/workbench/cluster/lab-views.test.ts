@@ -8,7 +8,7 @@ import { makePlaygrounds } from "../../tools/site-data/playground-cards.ts";
 import { viewsOfCard } from "./lab-views.ts";
 
 test.each([
-  ["scheduler/tie", "its own", ["scheduler", "cluster"]],
+  ["scheduler/score-table", "its own", ["scheduler", "cluster"]],
   ["scheduler/stuck-pending", "its chapter's", ["cluster", "scheduler", "timeline"]],
   ["first-steps/run-a-pod", "the default", ["cluster", "timeline", "object"]],
 ])("%s has %s views", (id, _, views) => {

@@ -1,7 +1,8 @@
 import { viewFacts } from "@workbook/engine";
 import { givenBy, grade, labOf, recordFailure, starterOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { beginCheck } from "../../runtime/simulation/labs/labs.ts";
+import { loadFixtureLab } from "../../../test/parity/verdicts/fixture-labs.ts";
+import { beginCheck, provideLab } from "../../runtime/simulation/labs/labs.ts";
 import { startLocal } from "../../worker/local.ts";
 import { failureClip, showsTrouble, viewsAroundFailure } from "./failure-clip.ts";
 
@@ -20,15 +21,16 @@ async function drawReference(id: string) {
 }
 
 test("a failure that the Cluster view shows is held", () => {
-  expect(showsTrouble(recordStarter("scheduler/bind-trace")!.at(-1)!)).toBe(true);
+  expect(showsTrouble(recordStarter("scheduler/stuck-pending")!.at(-1)!)).toBe(true);
 });
 
 test("a lab whose subject the Cluster view lacks gets no clip", () => {
-  expect(recordStarter("scheduler/tie")).toBeUndefined();
+  expect(recordStarter("scheduler/score-table")).toBeUndefined();
 });
 
 test("the recording of a failed check runs the graded files, and counts the message's lost requests", () => {
-  const lab = labOf("termination/zero-lost-requests")!;
+  const { lab } = loadFixtureLab("termination/zero-lost-requests");
+  provideLab(lab);
   const submission = starterOf(lab);
   const failure = grade(lab, submission, { count: 1 }).findings.find(({ id }) => id === "no-lost")!;
   const { start, frames } = recordFailure(givenBy(beginCheck(lab.id, submission)), failure.id, failure.drawn ?? {});

@@ -2,7 +2,7 @@
 import { advance, boot, exec, inject, request, workers } from "@workbook/engine";
 import { judgeItem, labOf, quizzes, variantsOf } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import { followersFirst, withMembers, killMembers } from "../../../labs/chapters/etcd/members.ts";
+import { leaderOf, memberNames, withMembers } from "../../../labs/chapters/etcd/members.ts";
 import { cellsAt } from "./cells.ts";
 import { sessionsIn } from "./recordings.ts";
 import { readingsOf } from "./session.ts";
@@ -56,8 +56,10 @@ test("without a quorum, the engine serves cached lists for half a minute, and ag
     request(world, { method: "GET", path: "/api/v1/namespaces/default/configmaps", query: { resourceVersion: "0" } })
       .response;
   const whole = withMembers(3);
-  const [first, second] = followersFirst(whole, 3);
-  const lost = killMembers(whole, [first, second]);
+  const followers = memberNames(3).filter((member) => member !== leaderOf(whole));
+  const [first] = followers;
+  const killed = followers.reduce((world, member) => inject(world, { kind: "kill", process: `${member}/etcd` }), whole);
+  const lost = advance(killed, { for: 10_000 });
   expect(cached(advance(lost, { for: 15_000 })).code).toBe(200);
   const later = advance(lost, { for: 30_000 });
   const status = JSON.parse(recorded.split("\n")[1]);

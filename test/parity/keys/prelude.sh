@@ -75,7 +75,8 @@ show() { local what=$1; shift; kubectl get $what --no-headers -o custom-columns=
 count() { kubectl get "$@" -o name | wc -l; }
 ready() { await "[ \$(kubectl get pods $2 --no-headers | grep -c '1/1 *Running') = $1 ]"; }
 # Writes the starting files of a lab into the current directory.
-lab_files() { cp "$parity"/../../labs/*/"$1"/start/* .; }
+# The files of a retired lab come from the last commit that has them.
+lab_files() { cp "$parity/../../labs/chapters/$1"/start/* . 2>/dev/null || git -C "$parity/../.." archive "0da00265:labs/retired/$1/start" | tar -x; }
 
 ## Linux networks
 

@@ -6,6 +6,7 @@ import { starterOf } from "../../../labs/grading/stage.ts";
 import type { Lab, Submission } from "../../../labs/model/lab.ts";
 import { HARDENED } from "../../drill/applications.ts";
 import { loadLab } from "../../labs/load.ts";
+import { isFixtureLab, loadFixtureLab } from "./fixture-labs.ts";
 
 export interface Pair {
   readonly group: "drill" | "labs";
@@ -30,7 +31,8 @@ const DRILLED: Submission = { files: { "web.yaml": HARDENED }, commands: [], ans
 export function pairsOf(group: Pair["group"]): readonly Pair[] {
   const entries = parse(readFileSync(`${import.meta.dirname}/pairs.yaml`, "utf8")) as Entries;
   return Object.entries(entries[group]).flatMap(([fault, answers]) => {
-    const loaded = group === "labs" ? loadLab(fault) : undefined;
+    const load = isFixtureLab(fault) ? loadFixtureLab : loadLab;
+    const loaded = group === "labs" ? load(fault) : undefined;
     return Object.entries(answers).map(([answer, { replace, difference }]) => {
       const base = loaded === undefined ? DRILLED : answerOf(loaded, replace === undefined ? answer : "reference");
       const submission = replace === undefined ? base : replacedIn(base, replace);

@@ -1,5 +1,6 @@
 # The answers that are played on real nodes, by drill or lab.
 # A drill's answer is the hardened Deployment of test/drill. A lab's is `reference`, `starter` or a name from its cases.yaml.
+# A lab is in labs/chapters, or in the directory `labs` beside this file if the book does not have it.
 # `replace` derives one from the hardened Deployment or the reference, with a regular expression and its replacement.
 # `difference` says why a real run contradicts the simulation.
 drill:

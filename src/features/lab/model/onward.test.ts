@@ -17,16 +17,8 @@ test.for([
   ["c", "", "a", true],
   ["c", "a", "b", true],
   ["c", "ab", undefined, true],
-  // The level z has been retired.
-  ["z", "az", "b", false],
-  ["z", "abcz", undefined, true],
 ] as const)("a win of %s after %j leads to %s", ([won, solved, id, ends]) => {
   const hasSolved = (other: string): boolean => solved.includes(other);
   const { next, isEnding } = findOnward(level, { won, isReplay: hasSolved(won), hasSolved });
   expect([next?.id, isEnding]).toEqual([id, ends]);
-});
-
-test("a retired finale ends the series", () => {
-  const onward = findOnward({ ...level, finale: true }, { won: "z", isReplay: true, hasSolved: (id) => id !== "c" });
-  expect(onward).toMatchObject({ isEnding: true, next: { id: "c" } });
 });

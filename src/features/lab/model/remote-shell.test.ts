@@ -3,7 +3,7 @@ import { startLocal } from "../../../worker/local.ts";
 import { linesToRun, lineToLook } from "./remote-shell.ts";
 
 test("a question mark leads out of a remote shell, and then offers its command", () => {
-  const session = startLocal("components/find-the-missing-step");
+  const session = startLocal("install/repair-a-cluster");
   const offers = ["ssh worker-1", "exit"].map((line) => {
     session.command(line);
     session.pass(3000);
@@ -13,7 +13,7 @@ test("a question mark leads out of a remote shell, and then offers its command",
 });
 
 test("a step's command for the laptop leaves a remote shell first", () => {
-  const session = startLocal("components/find-the-missing-step");
+  const session = startLocal("install/repair-a-cluster");
   expect(linesToRun(session, "ssh worker-1 reboot")).toBe("ssh worker-1 reboot");
   session.command("ssh worker-1");
   session.pass(3000);
@@ -30,7 +30,7 @@ test.each([
   ["ssh worker-1 ip route; kubectl get pods", "exit"],
   ["ssh worker-10 ip route", "exit"],
 ])("on worker-1, the question mark for %j offers %j", (command, offer) => {
-  const session = startLocal("components/find-the-missing-step");
+  const session = startLocal("install/repair-a-cluster");
   session.command("ssh worker-1");
   session.pass(3000);
   expect(lineToLook(session, command)).toBe(offer);

@@ -1,12 +1,13 @@
-import { type Answer, grade, labOf, labs, observedAnswers, prepare, starterOf, words } from "@workbook/labs";
+import { type Answer, grade, labOf, labs, observedAnswers, prepare, starterOf, words, wordsWith } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
+import { inlineLab } from "../../../../test/labs/inline-lab.ts";
 import { benchCard } from "../../../cards/lab-cards.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { takesFilesOrCommands, isSolvedBy } from "../model/is-solved.ts";
 import { findPosition } from "../model/position.ts";
 import { requestDrawing } from "../model/run-request.ts";
 import type { LoopState, Result } from "../model/state.ts";
-import { isOptional, isQuestion, listInputs, listSteps } from "../model/steps.ts";
+import { isQuestion, listSteps } from "../model/steps.ts";
 import { findExperiment } from "./find-experiment.ts";
 import { findCompleteAnswer } from "../model/parts.ts";
 import { replyToAnswer } from "./reply-to-answer.ts";
@@ -15,8 +16,7 @@ const cardOf = (id: string): BenchCard => benchCard(labOf(id)!, words, 0);
 const idsOf = (card: BenchCard) => listSteps(card).map(({ id }) => id);
 
 /** Returns what the page shows for some answers, with the starter files and the real grade. */
-function open(id: string, card = cardOf(id)) {
-  const lab = labOf(id)!;
+function open(id: string, card = cardOf(id), lab = labOf(id)!) {
   const prepared = prepare(lab);
   return (answers: Record<string, Answer>, chosen?: string, skipped: string[] = []) => {
     const submission = { ...starterOf(lab), answers };
@@ -55,33 +55,20 @@ describe("the steps", () => {
     }
   });
 
-  test("have a goal without files or commands only where it judges several answers", () => {
-    const goals = cards
-      .filter((card) => !takesFilesOrCommands(card))
-      .flatMap((card) => listSteps(card).flatMap((step) => (isQuestion(step) ? [] : [listInputs(card, step)])));
-    expect(new Set(goals.map((inputs) => inputs.map(({ id }) => id).join()))).toEqual(
-      new Set(["nodes,pods,services,mask"]),
-    );
-  });
-
-  test.each([
-    ["etcd/quorum-table", "size", "survives"],
-    ["disaster-recovery/price-of-distance", "election", "election"],
-    ["disaster-recovery/place-the-voters", "placement", "any-centre"],
-    ["disaster-recovery/city-down", "runbook", "runbook"],
-  ])("of %s require %s as a whole, for the goal %s", (id, question, goal) => {
-    const card = cardOf(id);
-    const steps = listSteps(card).filter(({ checks }) => checks.includes(goal));
-    expect(steps.filter(isQuestion).map((step) => [step.id, isOptional(card, step)])).toEqual([[question, false]]);
-    expect(steps).toHaveLength(1);
+  test("of a lab without files or commands are all questions", () => {
+    const steps = cards.filter((card) => !takesFilesOrCommands(card)).flatMap(listSteps);
+    expect(new Set(steps.map(isQuestion))).toEqual(new Set([true]));
   });
 
   test("follow the written ones, which can name rows", () => {
-    const card = cardOf("pod-to-pod-cross-node/six-hops");
-    const steps = { "frames/third": "A", "asks, frames/first": "B", "frames/second": "C" };
-    expect(idsOf({ ...card, words: { ...card.words, steps } }).join(" ")).toBe(
-      "places frames/third asks frames/first frames/second",
-    );
+    const card = cardOf("kube-proxy/stale-node");
+    const steps = { "fails/worker-2": "A", "still/new-service, fails/worker-1": "B" };
+    expect(idsOf({ ...card, words: { ...card.words, steps } }).slice(0, 4)).toEqual([
+      "still/pod-address",
+      "fails/worker-2",
+      "still/new-service",
+      "fails/worker-1",
+    ]);
   });
 });
 
@@ -106,44 +93,56 @@ test("a run that would do later calculations waits for them", () => {
 });
 
 test("a row is judged by its own cells, and the table's run waits for the last row", () => {
-  const id = "pod-to-pod-cross-node/six-hops";
+  const id = "glossary/grand-trace";
   const show = open(id);
   const { answers } = cardOf(id).reference!;
-  const { first, second } = answers["frames"] as Record<"first" | "second", Record<string, string>>;
-  expect(show({ frames: { first, second: { ttl: "63" } } }, "frames/first")).toMatchObject({
-    done: ["frames/first"],
+  const rows = answers["on"] as Record<string, Record<string, string>>;
+  const begun = { "leaves-controller": rows["leaves-controller"]!, "reaches-shop": { source: "node" } };
+  expect(show({ on: begun }, "on/leaves-controller")).toMatchObject({
+    done: ["on/leaves-controller"],
     reply: { lead: "Right.", text: undefined },
     experiment: undefined,
   });
-  const frames = { first: { ...first, to: "b" }, second: { ...second, to: "a" } };
-  expect(show({ frames }, "frames/first").reply?.next).toContain("gateway");
-  expect(show({ frames }, "frames/second").reply?.next).toContain("next hop");
-  expect(show({ ...answers, frames }).current).toBe("frames/first");
-  expect(show(answers, "frames/third")).toMatchObject({ reply: { lead: "Solved." }, experiment: { first: 0 } });
+  const on = {
+    ...rows,
+    "leaves-controller": { source: "controller", destination: "service" },
+    "reaches-shop": { source: "browser", destination: "shop" },
+  };
+  expect(show({ on }, "on/leaves-controller").reply?.next).toContain("does not use the cluster IP");
+  expect(show({ on }, "on/reaches-shop").reply?.next).toContain("connection");
+  expect(show({ ...answers, on }).current).toBe("on/leaves-controller");
+  expect(show(answers, "connections")).toMatchObject({ reply: { lead: "Solved." }, experiment: { first: 0 } });
   expect(show(answers).current).toBeUndefined();
 });
 
-test("a row of marks is not right merely because nothing is marked yet", () => {
-  const card = cardOf("load-balancing/who-decides");
-  const show = open(card.id);
-  const step = listSteps(card).find(isQuestion)!;
-  const mark = (marks: Answer) => show({ [step.question.id]: { [step.row!]: marks } }, step.id);
-  expect(mark([])).toMatchObject({ done: [], reply: { text: "At least one more option applies." } });
-  expect(mark(findCompleteAnswer(card.reference!.answers, step)!).done).toEqual([step.id]);
-});
+describe("in a calculation", () => {
+  const custom = inlineLab(
+    "layers",
+    `answer: predictions
+predictions:
+  - id: reads
+    kind: table
+    rows: [router, proxy]
+    columns: [{ id: address, kind: mark }, { id: path, kind: mark }]
+    answer: { router: [address], proxy: [address, path] }
+  - { id: hosts, kind: number, unit: count, answer: 254 }
+checks: [{ id: reads, prediction: reads }, { id: hosts, prediction: hosts }]`,
+  );
+  const solution = { ...custom.lab.solution, answers: { reads: { router: ["address"] }, hosts: "254" } };
+  const lab = { ...custom.lab, solution };
+  const card = benchCard(lab, wordsWith([custom]), 0);
 
-test("a calculation keeps its result back, unless Help has no reference", () => {
-  const { reference: _reference, ...card } = cardOf("load-balancing/racks-and-hops");
-  const { id } = card.predictions.find(({ kind }) => kind === "number")!;
-  const tell = (shown: BenchCard) => String(open(card.id, shown)({ [id]: "12345" }, id).reply?.text);
-  expect(tell(cardOf(card.id))).not.toContain("The answer is");
-  expect(tell(card)).toContain("The answer is");
-});
+  test("a row of marks is not right merely because nothing is marked yet", () => {
+    const show = open(lab.id, card, lab);
+    const mark = (router: Answer) => show({ reads: { router } }, "reads/router");
+    expect(mark([])).toMatchObject({ done: [], reply: { text: "At least one more option applies." } });
+    expect(mark(["address"]).done).toEqual(["reads/router"]);
+  });
 
-test("a plan is asked range by range, and then judged as a whole", () => {
-  const show = open("ip-classes/cidr-plan");
-  const plan = { nodes: "10.0.4.0/24", pods: "10.64.0.0/12", services: "10.32.0.0/16", mask: "24" };
-  expect(show({ nodes: plan.nodes }).current).toBe("pods");
-  expect(show(plan).reply?.text).toBe("The block for nodes 10.0.4.0/24 overlaps the office.");
-  expect(show({ ...plan, nodes: "192.168.0.0/24" }).current).toBeUndefined();
+  test("a result is kept back, unless Help has no reference", () => {
+    const { reference: _reference, ...withoutReference } = card;
+    const tell = (shown: BenchCard) => String(open(lab.id, shown, lab)({ hosts: "12345" }, "hosts").reply?.text);
+    expect(tell(card)).not.toContain("The answer is");
+    expect(tell(withoutReference)).toContain("The answer is");
+  });
 });

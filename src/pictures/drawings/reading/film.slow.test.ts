@@ -1,13 +1,12 @@
-import { grade, labOf, prepare, type Submission } from "@workbook/labs";
+import { grade, type Lab, labOf, prepare, type Submission } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import { casesOf } from "../../../../labs/verify/cases.ts";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { drawReport } from "../../../../test/labs/drawn-report.ts";
+import { inlineLab } from "../../../../test/labs/inline-lab.ts";
+import { oneConnectionLab, pricesManifest } from "../../../../test/labs/small-labs.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
 import type { NodePlacement } from "../scheduling/nodes/model.ts";
 import type { Packets } from "../network/packets/model.ts";
-import type { Pool } from "../addresses/pool/reader.ts";
-import { describe as describePool } from "../addresses/pool/words.ts";
 import { blameOf } from "../control-plane/quorum/blame.ts";
 import type { Quorum } from "../control-plane/quorum/reader.ts";
 import type { SharesContent } from "../traffic/shares/model.ts";
@@ -16,7 +15,6 @@ import type { Film } from "./film.ts";
 interface ClusterContents {
   readonly nodes: Film<NodePlacement>;
   readonly packets: Film<Packets>;
-  readonly pool: Film<Pool>;
   readonly quorum: Film<Quorum>;
   readonly shares: SharesContent;
 }
@@ -24,8 +22,8 @@ interface ClusterContents {
 const typed = (...commands: string[]): Submission => ({ files: {}, answers: {}, commands });
 
 /** The films of an untouched lab, and of an answer that fails. */
-function filmsOf<View extends keyof ClusterContents>(view: View, id: string, answer: Submission, seen?: []) {
-  const lab = view === "quorum" ? { ...labOf(id)!, picture: { view, switchedOff: "etcd-2" } } : labOf(id)!;
+function filmsOf<View extends keyof ClusterContents>(view: View, named: Lab | string, answer: Submission, seen?: []) {
+  const lab = typeof named === "string" ? labOf(named)! : named;
   const prepared = prepare(lab);
   const report = grade(lab, answer, { prepared, count: 1 });
   const result = drawReport(lab, prepared, answer, { ...report, seen });
@@ -91,16 +89,22 @@ test("a load balancer's packets are followed to each of its servers", () => {
   ]);
 });
 
+/** The fourth member of its etcd was added but never started, and the test stops the second. */
+const { lab: unstartedMember } = inlineLab(
+  "unstarted-member",
+  `answer: commands
+seed: 36
+cluster: { workers: 1, etcd: { members: 3, machines: true } }
+setUp: ["etcdctl member add etcd-4 --peer-urls=https://192.168.64.204:2380", sleep 6]
+durationSeconds: 6
+faults: [{ atSeconds: 1, steps: [{ stop: [etcd-2/etcd] }] }]
+picture: { view: quorum, switchedOff: etcd-2 }`,
+);
+
 test("a member that never started counts against the quorum", () => {
-  const { live, failed } = filmsOf("quorum", "etcd/no-failure-to-spare", typed());
+  const { live, failed } = filmsOf("quorum", unstartedMember, typed());
   expect(live.states).toMatchObject([{ votes: 2, voters: 4, isWritten: false, needed: 3 }]);
   expect(failed.states).toMatchObject([{ votes: 2, voters: 4, isWritten: false, needed: 3 }]);
-});
-
-test("a block that two nodes have is drawn as shared", () => {
-  const answer = typed(`kubectl patch node worker-5 -p '{"spec":{"podCIDR":"10.244.3.0/24"}}'`);
-  const [{ slots }] = filmsOf("pool", "ip-classes/no-pod-cidr", answer).failed.states;
-  expect(slots.map(({ state }) => state)).toEqual(["held", "held", "held", "shared"]);
 });
 
 test("a load balancer that ignores its weights is drawn with each server's portion", () => {
@@ -127,21 +131,12 @@ test("only a look shows which ENI a lost packet takes, and which one has its add
 
 test("a healthy member that was removed is the culprit, and the saved write is no success", () => {
   const answer = typed("etcdctl member remove 883615e0f59df644");
-  const [state] = filmsOf("quorum", "etcd/no-failure-to-spare", answer).failed.states;
+  const [state] = filmsOf("quorum", unstartedMember, answer).failed.states;
   expect(blameOf(state)).toMatchObject({ culprit: { name: "etcd-2" }, isJudged: false });
 });
 
 test("a proxy that calls its own Service is drawn as a loop", () => {
-  const lab = labOf("load-balancing/one-busy-pod")!;
-  const { submission } = casesOf(lab).mistakes.find(({ id }) => id === "calls-itself")!;
-  const { live, failed } = filmsOf("shares", lab.id, submission);
+  const answer = { files: { "prices.yaml": pricesManifest("proxy", "prices") }, answers: {}, commands: [] };
+  const { live, failed } = filmsOf("shares", oneConnectionLab(), answer);
   expect([live.isLoop, failed.isLoop]).toEqual([false, true]);
-});
-
-test("an untouched pool does not tell which addresses are reserved, even after a check", () => {
-  for (const { states } of Object.values(filmsOf("pool", "cni/pool-empty", typed(), []))) {
-    const words = describePool(states[0]).join(" ");
-    expect(words).toContain("no IP");
-    expect(words).not.toMatch(/reserved/);
-  }
 });

@@ -1,11 +1,11 @@
-import { labOf, prepare } from "@workbook/labs";
+import { boot, workers } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { uptimeOf } from "../workloads/apps/history.ts";
 import { SEES_ALL } from "../reading/sight.ts";
 import { tryLines } from "./commands.ts";
 import { lastingPodsOf, pageServedBy } from "./pods.ts";
 
-const { start } = prepare(labOf("pods/two-servers-one-port")!);
+const start = boot(workers(1), { seed: 1 });
 const creations = ["web", "web-db", "web-2"].map((name) => `kubectl create deployment ${name} --image=nginx:1.27`);
 const { world } = tryLines(start, ...creations, "sleep 20");
 

@@ -1,24 +1,13 @@
 import { exec } from "@workbook/engine";
 import { grade, type Lab, labOf, prepare, type Submission } from "@workbook/labs";
 import { expect, test } from "vitest";
-import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { phraseText } from "../../text/sketch.ts";
 import { drawReport } from "../../../../test/labs/drawn-report.ts";
+import { faultsIn } from "../../../../test/labs/sketch-faults.ts";
+import { twoServersLab } from "../../../../test/labs/small-labs.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
 import { layOutDiagram } from "./diagram-layout.ts";
 import type { Sketch } from "./model.ts";
-
-function faultsIn(drawing: LabDrawing | undefined): readonly string[] {
-  const { diagram, charts = [] } = drawing!.snapshot.pictures[0] as Sketch;
-  const parts = diagram?.parts.filter(({ tone }) => tone === "bad") ?? [];
-  const notes = charts
-    .flatMap(({ rows }) => rows.flatMap((row) => row.notes ?? []))
-    .filter(({ tone }) => tone === "bad");
-  return [
-    ...parts.map(({ name, note }) => `${phraseText(name)}: ${phraseText(note)}`),
-    ...notes.map(({ text }) => phraseText(text)),
-  ];
-}
 
 function edited({ solution }: Lab, from: string | RegExp, to: string): Submission {
   const files = Object.entries(solution.files).map(([path, text]) => [path, text.replace(from, to)] as const);
@@ -26,9 +15,7 @@ function edited({ solution }: Lab, from: string | RegExp, to: string): Submissio
 }
 
 test.each([
-  ["pods/two-servers-one-port", "containerPort: 8081", "containerPort: 8080", "admin's probe: tests shop instead"],
   ["probes/slow-starter", "failureThreshold: 21", "failureThreshold: 3", "but needs"],
-  ["termination/deaf-pid-one", "exec web-app", "web-app; true", "web-app: gets no SIGTERM"],
   ["configuration/mount-a-page", "/usr/share/nginx/html", "/srv", "/srv: mounted, but not served"],
   ["probes/database-down", / +readinessProbe:\n(?: {12}.*\n)+/, "", "still ready"],
   ["access/harden-a-pod", "- ALL", "- NET_RAW", "Capabilities: still has 13"],
@@ -54,12 +41,6 @@ test("a rollout marks SIGTERM at the end of the preStop pause", () => {
   expect(note!.from - marks![0]!.at).toBeCloseTo(5000, -3);
 });
 
-test("the picture of a Pod that is not applied yet does not say which ports it wants", () => {
-  const lab = labOf("pods/two-servers-one-port")!;
-  const { diagram } = liveDrawing(lab, [prepare(lab).start])!.snapshot.pictures[0] as Sketch;
-  expect(diagram?.links.map(({ from }) => from)).toEqual(["service 80", "service 81"]);
-});
-
 test("the live picture does not say which released volume has the data", () => {
   const lab = labOf("storage/rescue-the-data")!;
   const { diagram } = liveDrawing(lab, [prepare(lab).start])!.snapshot.pictures[0] as Sketch;
@@ -70,7 +51,7 @@ test("the live picture does not say which released volume has the data", () => {
 });
 
 test("a figure's drawing is a live picture, with trouble and a measure", () => {
-  const lab = { ...labOf("pods/two-servers-one-port")!, picture: { view: "rooms" } };
+  const lab = { ...twoServersLab(), picture: { view: "rooms" } };
   const { start } = prepare(lab);
   const applied = exec(start, "kubectl apply -f office.yaml").world;
   expect(liveDrawing(lab, [start, applied, exec(applied, "sleep 20").world])).toMatchObject({

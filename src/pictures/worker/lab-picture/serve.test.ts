@@ -1,14 +1,15 @@
 import { grade, labOf, starterOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { createLabState } from "../../../runtime/simulation/lab-state.ts";
-import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
+import { findLab, prepareLab, provideLab } from "../../../runtime/simulation/labs/labs.ts";
 import { restoreFromCommands } from "../../../runtime/simulation/moment.ts";
 import { drawCheck, servePicture } from "./serve.ts";
 import { listSightings } from "./sightings.ts";
 import { requestFor } from "../../../../test/labs/drawn-report.ts";
+import { stoppedComponentsLab } from "../../../../test/labs/small-labs.ts";
 
 function stateAfter(id: string, ...lines: string[]) {
-  return restoreFromCommands(createLabState(labOf(id)!, 0, prepareLab(id).start), lines);
+  return restoreFromCommands(createLabState(findLab(id), 0, prepareLab(id).start), lines);
 }
 
 function liveAfter(id: string, ...lines: string[]) {
@@ -17,6 +18,8 @@ function liveAfter(id: string, ...lines: string[]) {
   return JSON.parse(result.kind === "data" ? result.json : "null").snapshot.pictures[0].states[0];
 }
 
+const stopped = stoppedComponentsLab();
+
 test.each([
   [["kubectl get pods -A --field-selector=status.phase=Failed"], "unknown unknown unknown"],
   [["ssh control-plane ls /etc/kubernetes/manifests"], "down up unknown"],
@@ -24,7 +27,8 @@ test.each([
   [["ssh worker-1", "systemctl is-active kubelet"], "unknown unknown down"],
   [["ssh control-plane", "systemctl is-active kubelet"], "unknown unknown unknown"],
 ])("after %j, the components are %s", (lines, states) => {
-  const { components } = liveAfter("components/find-the-missing-step", ...lines);
+  provideLab(stopped);
+  const { components } = liveAfter(stopped.id, ...lines);
   expect(components).toMatchObject(states.split(" ").map((state) => ({ state })));
 });
 

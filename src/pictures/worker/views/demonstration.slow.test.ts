@@ -8,13 +8,35 @@ import { startLocal } from "../../../worker/local.ts";
 import { type RecordedRun, recordRun, stepAt } from "../../../workbench/watch/recorded-run.ts";
 import { revealsSolution } from "../../../workbench/watch/reveals-solution.ts";
 import { viewsOfCard } from "../../../workbench/cluster/lab-views.ts";
-import { observedIn } from "../../../runtime/simulation/labs/labs.ts";
+import { observedIn, provideLab } from "../../../runtime/simulation/labs/labs.ts";
+import { inlineLab } from "../../../../test/labs/inline-lab.ts";
 
 const lab = (id: string) => labOf(id)!;
 
+/** Both runs begin by killing etcd's leader. */
+const { lab: leaderLost } = inlineLab(
+  "leader-lost",
+  `answer: predictions
+cluster: { workers: 1, etcd: { members: 3 } }
+predictions: [{ id: written, kind: choice, options: [yes, no] }, { id: unwritten, kind: choice, options: [yes, no] }]
+checks: [{ id: written, prediction: written }, { id: unwritten, prediction: unwritten }]
+runs:
+  - steps:
+      - stop: [etcd-3/etcd]
+      - sleep 10
+      - kubectl create configmap note
+      - { observe: written, cel: exitCode == 0 }
+  - steps:
+      - stop: [etcd-3/etcd]
+      - sleep 10
+      - kubectl get configmap note
+      - { observe: unwritten, cel: exitCode == 0 }`,
+);
+provideLab(leaderLost);
+
 test("a session plays a run step by step or at once, to the same end, whatever the learner does meanwhile", async () => {
-  const session = startLocal("etcd/leader-lost");
-  const shown = (): unknown => session.state().frame;
+  const session = startLocal(leaderLost.id);
+  const shown = () => session.state().frame;
   session.demonstrate(0);
   session.demonstrate("step");
   session.act({ kind: "kill", process: "etcd-2/etcd" });
@@ -30,12 +52,12 @@ test("a session plays a run step by step or at once, to the same end, whatever t
   session.seek(1000);
   session.act({ kind: "kill", process: "etcd-2/etcd" });
   session.demonstrate("finish");
-  expect(shown()).toEqual(stepped);
+  expect(shown()).toEqual({ ...stepped, replaced: { from: 1000, to: stepped?.now } });
   expect(session.state().log).toEqual(log);
 });
 
 test("the track reaches every step of an experiment, and a session records one run after another", async () => {
-  const session = startLocal("etcd/leader-lost");
+  const session = startLocal(leaderLost.id);
   for (const [run, output] of ["configmap/note created", "not found"].entries()) {
     const recorded = await new Promise<RecordedRun>((resolve) => {
       recordRun(session, run, resolve);
@@ -58,7 +80,7 @@ test("a replay pauses before its clock starts only for something that can be see
     return pauses;
   };
   expect(pausesIn("probes/slow-starter", 0)).toBe(0);
-  expect(pausesIn("etcd/leader-lost", 0)).toBe(1);
+  expect(pausesIn(leaderLost.id, 0)).toBe(1);
 });
 
 test("a replay draws a component as down only if the run stopped it", async () => {
@@ -72,7 +94,7 @@ test("a replay draws a component as down only if the run stopped it", async () =
     return components.filter(({ isUp }) => !isUp).map(({ name }) => name);
   };
   expect(await downIn("crds/two-versions", 0)).toEqual([]);
-  expect(await downIn("components/stop-one-thing", 0)).toEqual(["kube-apiserver"]);
+  expect(await downIn("dns/names-of-the-office", 0)).toEqual(["kube-apiserver"]);
 });
 
 test.each([
@@ -101,14 +123,14 @@ test("the story of a hang that is replaced too late ends 30 s after the hang, on
 });
 
 test("an observation cannot run a command that the replay would not show", () => {
-  const own = lab("etcd/speak-v3");
+  const own = lab("crds/two-versions");
   const steps = [{ observe: "key", read: ({ world }: never) => printedBy(world, "kubectl get pods") }];
   expect(() => recordRuns(own, [{ steps }], startOf(own))).toThrow("must not run anything");
 });
 
 test("a calculated truth is not presented as observed", () => {
-  expect(observedIn("load-balancing/lvs-modes")).toEqual({});
-  expect(Object.keys(observedIn("pods/one-pod-or-two"))).toEqual(["databases", "traffic"]);
+  expect(observedIn("install/build-a-cluster")).toEqual({});
+  expect(Object.keys(observedIn("stateful/in-or-out"))).toEqual(["survives"]);
 });
 
 test("every lab has a run or a scenario to watch, is hands-on, or calculates its answers", () => {
@@ -119,11 +141,9 @@ test("every lab has a run or a scenario to watch, is hands-on, or calculates its
   expect(labs.filter((one) => !hasSomething(one)).map(({ id }) => id)).toEqual([]);
 });
 
-test("a calculation without a run opens with a view that needs none", () => {
-  const calculations = labs.filter(({ kind, runs }) => kind === "calculation" && runs === undefined);
-  expect(calculations.length).toBeGreaterThan(0);
-  for (const { id, views } of [...calculations, { id: "dns/a-new-lab", views: ["network"] as const }])
-    expect(["address", "object"], id).toContain(
-      viewsOfCard({ views, kind: "calculation", demonstrations: [] }, false)[0],
-    );
+test.each([
+  ["network", "object"],
+  ["address", "address"],
+] as const)("a calculation without a run that lists the view %s opens with %s, which needs none", (view, first) => {
+  expect(viewsOfCard({ views: [view], kind: "calculation", demonstrations: [] }, false)[0]).toBe(first);
 });

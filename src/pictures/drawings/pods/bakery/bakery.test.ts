@@ -3,6 +3,7 @@ import { labOf, type PictureOptions, prepare } from "@workbook/labs";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { inlineLab } from "../../../../../test/labs/inline-lab.ts";
 import { liveDrawing } from "../../../worker/lab-picture/live.ts";
 import type { DrawingProps, Handles } from "../../contract.ts";
 import { Drawing } from "./drawing.tsx";
@@ -10,7 +11,7 @@ import type { Bakery } from "./model.ts";
 
 type Options = PictureOptions["bakery"];
 
-const lab = labOf("pods/two-servers-one-port")!;
+const { lab } = inlineLab("bakery", "answer: commands\ncluster: { workers: 1 }");
 const { start } = prepare(lab);
 const SHOP = { name: "shop", image: "workbook.example/bakery-shop:1.0" };
 const BAKER = { name: "baker", image: "workbook.example/baker:1.0" };

@@ -1,21 +1,24 @@
 import { exec } from "@workbook/engine";
-import { labOf } from "@workbook/labs";
+import { prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { prepareLab } from "../../../../runtime/simulation/labs/labs.ts";
+import { officePod, twoServersLab } from "../../../../../test/labs/small-labs.ts";
 import { liveDrawing } from "../../../worker/lab-picture/live.ts";
+import type { Sketch } from "../../sketch/model.ts";
+import { faultsIn } from "../../../../../test/labs/sketch-faults.ts";
 
-function drawWithAdminOn(port: string): string {
-  const lab = labOf("pods/two-servers-one-port")!;
-  const { start } = prepareLab(lab.id);
-  const manifest = lab.solution.files["office.yaml"].replace("Port: 8081", "Port: 8080").replace("8081", port);
-  const applied = exec(start, `kubectl apply -f - <<'END'\n${manifest}END`).world;
-  return JSON.stringify(liveDrawing(lab, [start, exec(applied, "sleep 30").world]));
-}
+const lab = twoServersLab();
+const { start } = prepare(lab);
 
-test("a port that the learner's file uses twice is not covered", () => {
-  expect(drawWithAdminOn("8080")).toContain("portInUse");
+test.each([
+  [8080, 8080, "admin: crashes: port 8080 is in use"],
+  [8081, 8080, "admin's probe: tests shop instead"],
+  [8081, 8081, undefined],
+])("if admin listens on %i and is probed on %i, the fault is %s", (listensOn, probedOn, fault) => {
+  const applied = exec(start, `kubectl apply -f - <<'END'\n${officePod(listensOn, probedOn)}END`).world;
+  expect(faultsIn(liveDrawing(lab, [start, exec(applied, "sleep 30").world]))[0]).toBe(fault);
 });
 
-test("where a probe leads after the learner's change is not covered", () => {
-  expect(drawWithAdminOn("8081")).toContain("testsOther");
+test("the picture of a Pod that is not applied yet does not say which ports it wants", () => {
+  const { diagram } = liveDrawing(lab, [start])!.snapshot.pictures[0] as Sketch;
+  expect(diagram?.links.map(({ from }) => from)).toEqual(["service 80", "service 81"]);
 });

@@ -1,9 +1,6 @@
 schema: workbook.lab/v2
-version: 4
 seed: 812
 answer: files
-views: [cluster, network, timeline]
-simulatedOnly: own-nodes
 cluster: { workers: 1, nodes: { worker-1: { images: all } } }
 reducedCluster: everyday
 editable: [prices.yaml]
@@ -39,30 +36,20 @@ mayChange:
   - Deployment default/proxy
 durationSeconds: 15
 
-picture:
-  view: shares
-  command: kubectl exec checkout -- curl -sS -m 1 'http://prices/?[1-21]'
-  service: prices
-  app: prices
-  proxy: proxy
-
 checks:
   - id: spread
     points: 3
     conditions:
-      - message: spread/responds
-        command: kubectl exec checkout -- curl -fsS -m 1 http://prices/
+      - command: kubectl exec checkout -- curl -fsS -m 1 http://prices/
         matches: Hello, world!
-      - message: spread/keepalive
-        command: kubectl logs deployment/proxy
+      - command: kubectl logs deployment/proxy
         cel: '!stdout.contains("not simulated: keepalive in")'
       - command: |-
           out=$(kubectl exec checkout -- curl -s -m 1 'http://prices/?[1-21]'); for pod in $(kubectl get pods -l app=prices --no-headers | grep Running | cut -d' ' -f1); do echo "$out" | grep -c "Hostname: $pod"; done | xargs
         cel: stdout.trim().matches("^[1-9][0-9]*( [1-9][0-9]*){2}$") && stdout.trim().split(" ").map(n, int(n)).sum() == 21
         observed: stdout.trim()
       # If no Pod responds, the check `rollout` says so.
-      - message: spread/later
-        after: [kubectl rollout restart deployment/prices, sleep 45]
+      - after: [kubectl rollout restart deployment/prices, sleep 45]
         command: kubectl exec checkout -- curl -s -m 1 'http://prices/?[1-30]' | grep Hostname | sort -u | wc -l
         matches: ^[03]$
   - id: rollout

@@ -1,14 +1,11 @@
-import { readerOf } from "../../../checks/objects.ts";
-import { variableOf } from "../../../checks/equivalent.ts";
+import { readerOf } from "../../../../../../labs/checks/objects.ts";
+import { variableOf } from "../../../../../../labs/checks/equivalent.ts";
 import { drainEndsOn, trafficOf, type TraceLine, type World } from "@workbook/engine";
-import { observe } from "../../../authoring/steps.ts";
-import { behavior, fromTheStart } from "../../../checks/temporal.ts";
-import { advance, advanceWhen, exec } from "../../../checks/unrecorded.ts";
-import type { Drawn, Evidence, Failure, Judgement } from "../../../model/lab.ts";
-import type { LabCode } from "../../../model/lab-code.ts";
-import { type Fact, type Facts, phrase } from "../../../model/phrase.ts";
-import type { Run } from "../../../model/run.ts";
-import { diagnoses } from "./diagnoses.ts";
+import { behavior, fromTheStart } from "../../../../../../labs/checks/temporal.ts";
+import { advance, advanceWhen, exec } from "../../../../../../labs/checks/unrecorded.ts";
+import type { Drawn, Evidence, Failure, Judgement } from "../../../../../../labs/model/lab.ts";
+import type { LabCode } from "../../../../../../labs/model/lab-code.ts";
+import { type Fact, type Facts, phrase } from "../../../../../../labs/model/phrase.ts";
 import { podIn } from "./pod.ts";
 
 const CLIENT = "client";
@@ -16,28 +13,6 @@ const CLIENT = "client";
 const DRAIN_MILLIS = 4000;
 /** The time limit for exiting. It has some slack, because the kubelet's relist may come a second late. */
 const EXIT_MILLIS_MAX = 8000;
-
-const RUNS: readonly Run[] = [
-  {
-    steps: [
-      "sleep 5",
-      "kubectl exec app -- ps",
-      observe("first", ({ world }) => firstProcess(world)),
-      { background: "kubectl delete pod app --wait=false" },
-      "sleep 35",
-      observe(
-        "seconds",
-        ({ previous, lines }) => ((exitIn(lines)?.at ?? Number.NaN) - previous.simulation.now) / 1000,
-        ({ lines }) => exitIn(lines),
-      ),
-      observe(
-        "code",
-        ({ lines }) => String(exitIn(lines)?.facts?.["exitCode"]),
-        ({ lines }) => exitIn(lines),
-      ),
-    ],
-  },
-];
 
 export const code: LabCode = {
   isSettled: (world) => podIn(world)?.status?.containerStatuses?.[0]?.ready === true,
@@ -63,7 +38,6 @@ export const code: LabCode = {
     },
   ],
   durationMillis: (drawn) => deletedAt(drawn) + 40_000,
-  limits: { drainSeconds: DRAIN_MILLIS / 1000, withinSeconds: EXIT_MILLIS_MAX / 1000 },
   checks: {
     "in-time": behavior(checkExitsInTime),
     drained: behavior(checkDrained),
@@ -73,8 +47,6 @@ export const code: LabCode = {
       return what === undefined ? undefined : { kind: "failed", reason: "same-app", facts: { what } };
     }),
   },
-  runs: RUNS,
-  diagnoses,
 };
 
 function deletedAt(drawn: Drawn): number {
@@ -150,11 +122,4 @@ function findForbiddenChange(world: World): Fact | undefined {
   if (drain !== "4") return phrase("drain", { value: drain ?? phrase("not-set") });
   const grace = pod?.spec?.terminationGracePeriodSeconds;
   return grace === 30 ? undefined : phrase("grace", { seconds: grace ?? 30 });
-}
-
-/** PID 1 of the container: the command of its configuration, unless the Pod shares its processes. */
-function firstProcess(world: World): string {
-  const pod = podIn(world);
-  if (pod?.spec?.shareProcessNamespace === true) return "pause";
-  return pod?.spec?.containers?.[0]?.command?.[0] === "sh" ? "shell" : "program";
 }

@@ -4,14 +4,9 @@ import { objectAt, type World } from "@workbook/engine";
 export interface AppPod {
   readonly spec?: {
     readonly terminationGracePeriodSeconds?: number;
-    readonly shareProcessNamespace?: boolean;
     readonly containers?: readonly {
       readonly image?: string;
-      readonly command?: readonly string[];
       readonly env?: readonly { readonly name: string; readonly value?: string }[];
-      readonly lifecycle?: {
-        readonly preStop?: { readonly exec?: { readonly command?: readonly string[] }; readonly sleep?: unknown };
-      };
     }[];
   };
   readonly status?: { readonly containerStatuses?: readonly { readonly ready?: boolean }[] };

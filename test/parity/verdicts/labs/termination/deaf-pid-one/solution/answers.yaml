@@ -1,3 +1,0 @@
-seconds: 30
-code: "137"
-first: shell

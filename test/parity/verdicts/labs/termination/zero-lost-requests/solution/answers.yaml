@@ -1,2 +1,0 @@
-first: signal
-lost: both
