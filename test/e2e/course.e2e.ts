@@ -21,7 +21,6 @@ import {
   waitForLab,
 } from "./support/page.ts";
 import { solveLab } from "./support/solve-lab.ts";
-import { solveLab } from "./support/solve-lab.ts";
 import { questionsOn } from "./support/quiz.ts";
 
 const pages = readPages(top);

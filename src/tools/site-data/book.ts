@@ -43,7 +43,8 @@ interface PageEntry {
 }
 
 type ChapterEntry = PageEntry &
-  Pick<BookChapter, "number" | "chinese" | "needs"> & {
+  Pick<BookChapter, "chinese" | "needs"> & {
+    readonly number: number;
     /** The sections of the source notes that the chapter covers. */
     readonly mirrors?: string;
   };
@@ -136,7 +137,7 @@ export function makeBook(siteDir: string, exercises: BookExercises, sourceDir: s
 }
 
 function describeChapter(page: ChapterPage, pages: readonly Page[], exercises: BookExercises): BookChapter {
-  const { number, order, id, title, chinese, needs, path, text } = page;
+  const { order, id, title, chinese, needs, path, text } = page;
   const placed = labsIn(page);
   const levels = levelsIn(page, exercises.labs);
   const single = exercises.labs.filter(
@@ -148,7 +149,7 @@ function describeChapter(page: ChapterPage, pages: readonly Page[], exercises: B
     .flatMap((block) => block.text.trim().split("\n")).length;
   const minutes = minutesForChapter({ words: countWords(text), commands, questions, labs: [...levels, ...single] });
   const count = levels.length + single.length + Math.min(questions, 1);
-  return { number, order, id, title, chinese, needs, path, exercises: count, minutes, ...sourceNotesIn(text) };
+  return { order, id, title, chinese, needs, path, exercises: count, minutes, ...sourceNotesIn(text) };
 }
 
 /** A page has source notes if it has a block of them, cites a claim, or asks questions about them. */

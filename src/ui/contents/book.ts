@@ -36,8 +36,6 @@ export interface BookPart {
 }
 
 export interface BookChapter extends BookPage {
-  /** Never changes: claims and `workbook list --json` refer to it. Readers see `order` instead. */
-  readonly number: number;
   /** The position in the reading order, from 1. */
   readonly order: number;
   readonly chinese: string;

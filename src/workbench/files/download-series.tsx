@@ -4,7 +4,6 @@ import { seriesText } from "../../text/series.ts";
 import { download } from "../../ui/download.ts";
 import { loadBenchCard } from "../../ui/loading/use-card.ts";
 import { useProgress } from "../../ui/use-progress.ts";
-import { seriesArchive } from "./series-archive.ts";
 
 interface Props {
   readonly level: LevelCard;
@@ -18,10 +17,14 @@ export function DownloadSeries({ level: { series, levels }, isGrading }: Props):
   const [hasFailed, setFailed] = useState(false);
   const begun = levels.map(({ id }) => id).filter((id) => progress.labs[id] !== undefined);
   const save = async (): Promise<void> => {
-    const cards = await Promise.all(begun.map((id) => loadBenchCard(id))).catch(() => undefined);
-    setFailed(cards === undefined);
-    if (cards !== undefined)
+    try {
+      const cards = await Promise.all(begun.map((id) => loadBenchCard(id)));
+      const { seriesArchive } = await import("./series-archive.ts");
       download(`${cardNameOf(series)}.series.zip`, seriesArchive(cards, progress), "application/zip");
+      setFailed(false);
+    } catch {
+      setFailed(true);
+    }
   };
   if (begun.length === 0) return null;
   const lacking = levels.flatMap(({ id }, index) => (begun.includes(id) ? [] : [index + 1]));

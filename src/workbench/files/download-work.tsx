@@ -1,11 +1,10 @@
 import { BOOK_PROJECT, type FileTexts, type Submission } from "@workbook/labs";
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { type BenchCard, cardNameOf } from "../../runtime/protocol/card.ts";
 import { fetchData } from "../../ui/loading/fetch-data.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { download } from "../../ui/download.ts";
 import { givenFilesOf } from "./lab-files.ts";
-import { workArchive } from "./work-archive.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -17,8 +16,11 @@ interface Props {
 
 /** Saves the learner's answer in the form that a teacher collects. */
 export function DownloadWork({ card, work, className, children }: Props): ReactNode {
+  // The lab opens without the code for zip files, but a download must work after the network has gone.
+  useEffect(() => void import("./work-archive.ts").catch(() => undefined), []);
   const save = async (): Promise<void> => {
     const [answer, application] = await Promise.all([work(), applicationOf(card)]);
+    const { workArchive } = await import("./work-archive.ts");
     const archive = workArchive(card, { ...answer, files: { ...application, ...answer.files } });
     download(`${cardNameOf(card.id)}.zip`, archive, "application/zip");
   };

@@ -1,7 +1,6 @@
 import type { BenchCard } from "../../runtime/protocol/card.ts";
-import { type LabStartState, chooseStartState } from "../../runtime/storage/start-state.ts";
-import { momentStore } from "../../runtime/storage/moment-store.ts";
-import { workOn } from "../../runtime/storage/lab-versions.ts";
+import type { LabStartState } from "../../runtime/storage/start-state.ts";
+import { commandsIn, findStartState } from "./find-start-state.ts";
 import { browserWorkStore, guestWorkStore, type WorkStore } from "./work-store.ts";
 
 /** What a session starts from, and where its work goes. */
@@ -10,14 +9,12 @@ export interface SessionStart extends LabStartState {
 }
 
 export async function loadStartState(card: BenchCard, link: string | undefined): Promise<SessionStart> {
-  const own = browserWorkStore();
-  const kept = await momentStore().find(card.id);
-  const state = await chooseStartState({ lab: card.id, link, kept, commands: savedCommands(own, card) });
-  return { ...state, store: state.isFromLink && state.moment ? guestWorkStore(card, state.moment) : own };
+  const state = await findStartState(card, link);
+  return { ...state, store: state.isFromLink && state.moment ? guestWorkStore(card, state.moment) : browserWorkStore() };
 }
 
 export function savedCommands({ progress }: WorkStore, card: BenchCard): readonly string[] | undefined {
-  return card.takesCommands ? workOn(progress.state().progress, card)?.commands : undefined;
+  return commandsIn(progress.state().progress, card);
 }
 
 /** Whether starting over would discard commands that are the learner's answer. */

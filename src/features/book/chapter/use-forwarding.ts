@@ -3,8 +3,8 @@ import useBaseUrl from "@docusaurus/useBaseUrl";
 import { useEffect } from "react";
 import { anchorOf } from "../../../runtime/protocol/card.ts";
 
-/** Follows a link to a heading, a lab or a question that has left this chapter, or this page of the manual. */
-export function useForwarding(chapter: string): void {
+/** Follows a link to a heading, a lab or a question that has left this chapter, or this page of the manual. `onlyTo` allows one destination. */
+export function useForwarding(chapter: string, onlyTo?: string): void {
   const history = useHistory();
   const { search, hash } = useLocation();
   const base = useBaseUrl("/");
@@ -22,11 +22,11 @@ export function useForwarding(chapter: string): void {
       const isStillHere = base + path?.slice(1) === history.location.pathname && moved === anchor;
       // A shared link keeps its recording in the hash.
       const newHash = lab === null || hash === "" ? `#${moved}` : hash;
-      if (path !== undefined && !isStillHere && isCurrent)
+      if (path !== undefined && path === (onlyTo ?? path) && !isStillHere && isCurrent)
         history.replace({ pathname: base + path.slice(1), search, hash: newHash });
     };
     // Offline, the list may be missing, and the reader stays at the top of the chapter.
     follow().catch(() => undefined);
     return () => void (isCurrent = false);
-  }, [base, chapter, hash, history, search]);
+  }, [base, chapter, hash, history, onlyTo, search]);
 }

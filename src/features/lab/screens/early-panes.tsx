@@ -18,7 +18,7 @@ import { isQuestion, listSteps } from "../model/steps.ts";
 import { createDraft } from "../model/parts.ts";
 import { Question } from "../questions/question.tsx";
 import { findSubjectFile, SubjectFile } from "../questions/subject.tsx";
-import { loadStartState } from "../../../workbench/session/load-start-state.ts";
+import { findStartState } from "../../../workbench/session/find-start-state.ts";
 import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { needsTerminal, opensInTerminal, TerminalStack } from "../widgets/terminal-stack.tsx";
@@ -117,7 +117,7 @@ interface ClusterProps extends Props {
  */
 export function EarlyCluster({ card, link }: ClusterProps): ReactNode {
   // Undefined while the browser's storage or the link is being read.
-  const startState = useLoaded(() => loadStartState(card, link));
+  const startState = useLoaded(() => findStartState(card, link));
   // Earlier work is restored from a saved cluster (`moment`), or from its commands.
   const isRestored = (startState?.moment ?? startState?.commands) !== undefined;
   const asksForView = new URLSearchParams(location.search).has("view");

@@ -56,21 +56,6 @@ export function upgradeItemId(id: string): string {
   return `interview/${series.replace("termination", "pod-termination").replace("ip-classes", "address-classes")}`;
 }
 
-/** Releases up to 0.4.0 did not record when an incident was solved, so it gets the time at which it was last opened. */
-export function upgradeIncident(attempt: Fields): Fields {
-  return attempt["isSolved"] === true ? { solvedAt: attempt["savedAt"], ...attempt } : attempt;
-}
-
-/** Release 0.3.0 had no pending commands, and a draft had only the line that opens its editor. That line is entered again. */
-export function upgradeExam(attempt: Fields): Fields {
-  const { pending = [], draft, login } = attempt;
-  if (!Array.isArray(pending)) return attempt;
-  const line = isRecord(draft) && draft["editing"] === undefined && login !== null ? draft["line"] : undefined;
-  const [first]: readonly unknown[] = pending;
-  const isEntered = line === undefined || (isRecord(first) && first["line"] === line && first["edited"] === undefined);
-  return { ...attempt, pending: isEntered ? pending : [{ line }, ...(pending as readonly unknown[])] };
-}
-
 /** Releases up to 0.10.0 kept the reader's place under this key, as `PAGE`, `PAGE#HEADING` or `PAGE##LAB`. */
 export const OLD_PLACE_KEY = "kube-workbook-place";
 

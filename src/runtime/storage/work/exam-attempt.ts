@@ -5,7 +5,7 @@ import { type EditorDraft, isDraft } from "../../protocol/draft.ts";
 import type { TaskWork } from "../../protocol/exam.ts";
 import { type Moment, readMoment } from "../../protocol/moment.ts";
 import { isRecord } from "../../protocol/record.ts";
-import { upgradeExam } from "../upgrade/upgrade.ts";
+import { upgradeExam } from "../upgrade/attempts.ts";
 
 /** Its id is the paper's. Tasks are numbered from 1. */
 export interface ExamAttempt extends StoredAttempt {

@@ -1,7 +1,7 @@
 // How far the learner has come in an incident. Its commands and its cluster are stored like those of any lab.
 import { type AttemptStore, createAttemptStore, isAmount, type StoredAttempt } from "../attempt-store.ts";
 import type { LabProgress, Progress } from "../progress.ts";
-import { upgradeIncident } from "../upgrade/upgrade.ts";
+import { upgradeIncident } from "../upgrade/attempts.ts";
 import { withAnswer } from "./quiz-progress.ts";
 import type { Schedule } from "./review-queue.ts";
 
