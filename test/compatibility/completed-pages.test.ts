@@ -1,7 +1,5 @@
 // The upgrade keeps a page complete by the rules of the release in which the work was done, and adds nothing to the count.
 import { describe, expect, test, vi } from "vitest";
-import series080 from "../../labs/catalog/series-0.8.0.json" with { type: "json" };
-import series090 from "../../labs/catalog/series-0.9.0.json" with { type: "json" };
 import { resultOfPage } from "../../src/features/progress/page-result.ts";
 import { readBackup } from "../../src/runtime/storage/backup/read-backup.ts";
 import { noProgress } from "../../src/runtime/storage/progress.ts";
@@ -9,6 +7,8 @@ import { currentPageOf } from "../../src/ui/contents/contents.ts";
 import { labItems } from "../../src/ui/contents/course.ts";
 import { isItemSolved } from "../../src/ui/contents/series.ts";
 import required from "../released/required-0.7.0.json" with { type: "json" };
+import series080 from "../released/series-0.8.0.json" with { type: "json" };
+import series090 from "../released/series-0.9.0.json" with { type: "json" };
 
 vi.mock("@generated/workbook/default/book.json", async () => (await import("../site/generated-data.ts")).book);
 vi.mock("@generated/workbook/default/labs.json", async () => (await import("../site/generated-data.ts")).course);

@@ -11,7 +11,7 @@ test("a grade leaves out a level that is not assigned, which a download of all l
   await run("start components/bind-two-pods week/components/bind-two-pods --solution");
   expect(await grade("week")).toMatchObject({
     code: 1,
-    maxPoints: 2,
+    maxPoints: 1,
     invalid: [],
     error: expect.stringMatching(/week\/components\/bind-two-pods.* does not count/),
   });

@@ -6,6 +6,7 @@ import { RETIRED_IDS } from "@workbook/labs";
 import Ajv from "ajv/dist/2020.js";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
+import { desk } from "../cli/desk.ts";
 import { type WorkbookResult, runWorkbook } from "../cli/run-workbook.ts";
 
 const released = join(import.meta.dirname, "../released");
@@ -55,9 +56,13 @@ describe("files stored by 0.1.0", () => {
     expect(code).toBe(1);
   });
 
-  test("the lock file is accepted, or refused with the name of a lab that changed", async () => {
-    const { code, error } = await workbook("grade", "submissions", "--locked", "workbook.lock.json", "--threads", "1");
-    expect(`${code} ${error}`).toMatch(/^1 |^2 .*(?:slow-starter|relabel-a-pod)/s);
+  test("the lock file is accepted once its retired labs have been removed", async () => {
+    const { home, run, grade } = desk();
+    cpSync(join(released, "stored"), home, { recursive: true });
+    const args = "submissions --locked workbook.lock.json --threads 1";
+    expect(await grade(args)).toMatchObject({ code: 2, error: expect.stringContaining("left the book") });
+    await run("lock");
+    expect(await grade(args)).toMatchObject({ code: 1, invalid: [] });
   });
 });
 

@@ -43,7 +43,7 @@ describe("untouched work", () => {
 });
 
 describe("--hide-answers", () => {
-  const ANSWER = "the failure that the events report";
+  const ANSWER = "expected  4";
 
   beforeAll(async () => {
     await typed(`start ${WITH_QUESTION} ${LAB} --assignment hidden --hide-answers`);

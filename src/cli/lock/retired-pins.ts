@@ -1,9 +1,20 @@
 // Lock files may pin labs that have left the book, and up to release 0.10.0 they called some of those optional.
 import { isRetired } from "@workbook/labs";
-import type { Lock } from "./lock-file.ts";
+
+type ById<Value> = Readonly<Record<string, Value>>;
+
+interface Pins {
+  readonly labs: ById<unknown>;
+  readonly weights?: ById<number>;
+  readonly handedOut?: ById<unknown>;
+  readonly optional?: unknown;
+}
 
 /** Takes those pins out of `labs`. The required ones move to `retired`. */
-export function withoutRetiredPins({ optional, ...lock }: Lock & { readonly optional?: unknown }): Lock {
+export function withoutRetiredPins<Lock extends Pins>({
+  optional,
+  ...lock
+}: Lock): Omit<Lock, "optional"> & { readonly retired: ById<unknown> } {
   const isOptional = (id: string): boolean => Array.isArray(optional) && optional.includes(id);
   const isKept = (id: string): boolean => !isRetired(id) && !isOptional(id);
   return {
@@ -15,9 +26,6 @@ export function withoutRetiredPins({ optional, ...lock }: Lock & { readonly opti
   };
 }
 
-export function entriesIf<Value>(
-  byId: Readonly<Record<string, Value>>,
-  isKept: (id: string) => boolean,
-): Readonly<Record<string, Value>> {
+export function entriesIf<Value>(byId: ById<Value>, isKept: (id: string) => boolean): ById<Value> {
   return Object.fromEntries(Object.entries(byId).filter(([id]) => isKept(id)));
 }

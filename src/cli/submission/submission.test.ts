@@ -109,7 +109,7 @@ describe("answers.yaml is read as a form", () => {
     ["crds/repair-the-yaml", "missing: 【kind，schema】\n", { missing: ["kind", "schema"] }],
     ["crds/repair-the-yaml", "missing: Kind, schema\n", { missing: ["kind", "schema"] }],
   ])("%s: %j", (lab, text, answers) => {
-    const files = { "workbook.yaml": `lab: ${lab}\n`, "answers.yaml": text, "crd.yaml": "" };
+    const files = { "workbook.yaml": `lab: ${lab}\n`, "answers.yaml": text, "crd.yaml": "", "web.yaml": "" };
     expect(handedIn(files).answers).toEqual(answers);
   });
 

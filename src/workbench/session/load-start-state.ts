@@ -10,7 +10,10 @@ export interface SessionStart extends LabStartState {
 
 export async function loadStartState(card: BenchCard, link: string | undefined): Promise<SessionStart> {
   const state = await findStartState(card, link);
-  return { ...state, store: state.isFromLink && state.moment ? guestWorkStore(card, state.moment) : browserWorkStore() };
+  return {
+    ...state,
+    store: state.isFromLink && state.moment ? guestWorkStore(card, state.moment) : browserWorkStore(),
+  };
 }
 
 export function savedCommands({ progress }: WorkStore, card: BenchCard): readonly string[] | undefined {
