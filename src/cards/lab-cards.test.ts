@@ -2,7 +2,7 @@ import { isPrediction, labs, words } from "@workbook/labs";
 import { expect, test } from "vitest";
 import type { BenchCard } from "../runtime/protocol/card.ts";
 import { withCommonText } from "../ui/loading/common-text.ts";
-import { entriesOf } from "../features/lab/model/entries.ts";
+import { entriesOf } from "../features/lab/model/steps/entries.ts";
 import { splitCommonText } from "../tools/site-data/common-text.ts";
 import { definitionsIn } from "./glossary.ts";
 import { makeCards } from "./lab-cards.ts";

@@ -1,8 +1,8 @@
 // A lab's loop with the worker's real host, in the test's thread. Messages and grades arrive only when the test delivers them.
 import { type Lab, labs, pointsOf, type Report, type Submission, words } from "@workbook/labs";
 import { benchCard } from "../../src/cards/lab-cards.ts";
-import { LabLoop } from "../../src/features/lab/model/loop.ts";
-import { selectSubmission } from "../../src/features/lab/model/submission.ts";
+import { LabLoop } from "../../src/features/lab/model/loop/loop.ts";
+import { selectSubmission } from "../../src/features/lab/model/grade/submission.ts";
 import { chooseReply } from "../../src/features/lab/reply/choose-reply.ts";
 import type { ReplyContext } from "../../src/features/lab/reply/reply.ts";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";

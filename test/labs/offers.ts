@@ -4,8 +4,8 @@ import { handInFor, type Lab, labs, pointsOf, type Report, starterOf, type Submi
 import type { Cases } from "../../labs/format/mistake.ts";
 import { type TrialGrader, trialReport } from "../../labs/verify/trial-grader.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
-import { holdsIn, isQuestion, listSteps } from "../../src/features/lab/model/steps.ts";
-import { partsOfTask } from "../../src/features/lab/model/task-parts.ts";
+import { holdsIn, isQuestion, listSteps } from "../../src/features/lab/model/steps/steps.ts";
+import { partsOfTask } from "../../src/features/lab/model/steps/task-parts.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { withHomeFiles } from "../../src/runtime/console/files.ts";
 import { followCovers, looksIn } from "./covers.ts";

@@ -1,7 +1,7 @@
 // A second move, or a failure, while the worker is still busy with the first.
 import { labOf } from "@workbook/labs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { isQuestion, listSteps } from "../../src/features/lab/model/steps.ts";
+import { isQuestion, listSteps } from "../../src/features/lab/model/steps/steps.ts";
 import { choosePresentation } from "../../src/features/lab/reply/presentation.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 

@@ -1,7 +1,7 @@
 // A level's picture, goals, reply and terminal must agree.
 import { grade, labOf, starterOf } from "@workbook/labs";
 import { expect, onTestFinished, test } from "vitest";
-import { holdsIn } from "../../src/features/lab/model/steps.ts";
+import { holdsIn } from "../../src/features/lab/model/steps/steps.ts";
 import { drawingOf } from "../../src/features/lab/reply/choose-run.ts";
 import { choosePresentation } from "../../src/features/lab/reply/presentation.ts";
 import type { Switchboard } from "../../src/pictures/drawings/control-plane/switchboard/model.ts";

@@ -1,6 +1,6 @@
 import { labOf } from "@workbook/labs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { findNextLines } from "../../src/features/lab/model/next-lines.ts";
+import { findNextLines } from "../../src/features/lab/model/editing/next-lines.ts";
 import { choosePresentation } from "../../src/features/lab/reply/presentation.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 

@@ -1,7 +1,7 @@
 import { labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { answersOf } from "../../src/cards/lab-cards.ts";
-import { describePoints, listOpenQuestions, presentWorkOf } from "../../src/features/lab/model/points.ts";
+import { describePoints, listOpenQuestions, presentWorkOf } from "../../src/features/lab/model/steps/points.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 
 test("each open row of a table counts as a question", async () => {

@@ -1,7 +1,7 @@
 import { describeFailure, labOf, type Report, starterOf, type Submission } from "@workbook/labs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { bindPicture } from "../../src/features/lab/model/bindings.ts";
+import { bindPicture } from "../../src/features/lab/model/editing/bindings.ts";
 import { drawingOf } from "../../src/features/lab/reply/choose-run.ts";
 import { choosePresentation } from "../../src/features/lab/reply/presentation.ts";
 import { drawCheck } from "../../src/pictures/worker/lab-picture/serve.ts";

@@ -16,7 +16,7 @@ import {
   presentWorkOf,
   restoredAnswers,
   workToKeep,
-} from "../../src/features/lab/model/points.ts";
+} from "../../src/features/lab/model/steps/points.ts";
 import { mainActivityOf } from "../../src/runtime/protocol/card.ts";
 import { findBest, withBest } from "../../src/runtime/storage/best-work.ts";
 import { type BestWork, noProgress } from "../../src/runtime/storage/progress.ts";

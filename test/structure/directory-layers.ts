@@ -12,7 +12,12 @@ const SHARED = [...RUNTIME, "src/ui", "src/pictures", "src/workbench"];
 const LAB = [
   ...[
     "text",
-    "model",
+    "model/grade",
+    "model/steps",
+    "model/evaluator",
+    "model/loop",
+    "model/editing",
+    "model/levels",
     "reply",
     "state",
     "widgets",
@@ -26,6 +31,7 @@ const LAB = [
   ].map((name) => `src/features/lab/${name}`),
   "src/features/lab",
 ];
+const LAB_WITHOUT_REACT = LAB.slice(0, LAB.indexOf("src/features/lab/state"));
 const FEATURES = [
   ...["playground", "project", "quiz", "incident", "exam", "drill", "progress", "book"].map(
     (name) => `src/features/${name}`,
@@ -100,7 +106,7 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "src/tools/run.mjs": [],
   "src/tools/install": ["src/disk", "src/tools/run.mjs"],
   // The rule `stayOffThePage` narrows this row down to single files.
-  "src/cli": [...SHARED, ...ON_DISK, "src/features/project", "src/features/quiz", ...LAB.slice(0, 3)],
+  "src/cli": [...SHARED, ...ON_DISK, "src/features/project", "src/features/quiz", ...LAB_WITHOUT_REACT],
   "src/tools": [...SHARED, ...FEATURES, ...ON_DISK, "src/cli"],
 };
 

@@ -55,14 +55,15 @@ const cases: readonly Case[] = [
   {
     says: "the directories of the lab feature import down only",
     rule: rules.followLayers,
-    bad: [file("src/features/lab/model/a.ts", `import { b } from "../reply/b.ts";`)],
-    complaint: "src/features/lab/model/a.ts: src/features/lab/model may not import src/features/lab/reply",
+    bad: [file("src/features/lab/model/grade/a.ts", `import { b } from "../../reply/b.ts";`)],
+    complaint: "src/features/lab/model/grade/a.ts: src/features/lab/model/grade may not import src/features/lab/reply",
   },
   {
     says: "the logic of a move is free of React",
     rule: rules.noReactInModel,
-    bad: [file("src/features/lab/model/a.ts", `import { useState } from "react";`)],
-    complaint: "src/features/lab/model/a.ts: hooks and components belong in the later directories of src/features/lab",
+    bad: [file("src/features/lab/model/grade/a.ts", `import { useState } from "react";`)],
+    complaint:
+      "src/features/lab/model/grade/a.ts: hooks and components belong in the later directories of src/features/lab",
   },
   {
     says: "the grader knows no kind of exercise",

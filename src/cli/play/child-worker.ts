@@ -1,6 +1,6 @@
 // Grades a learner's answer in a child process, where a limit of time and memory can stop it. The terminal shares its
 // evaluator, the code that asks for grades, with the web page. There it talks to a Web Worker, and here to this class.
-import type { EvaluatorHost } from "../../features/lab/model/evaluator-runner.ts";
+import type { EvaluatorHost } from "../../features/lab/model/evaluator/evaluator-runner.ts";
 import type { Evaluated, EvaluationOutcome, EvaluationRequest, OnProgress } from "../../runtime/protocol/evaluation.ts";
 import type { CheckedDrawing, RunRequest, Sighting } from "../../runtime/protocol/lab-picture.ts";
 import { SimulationCancelled, SimulationStopped, type Simulator } from "../threads/simulator.ts";

@@ -5,12 +5,12 @@
 // `Work` is the learner's answer. A simulation is "stopped" if it exceeds a limit, such as that on time or memory.
 import { type Lab, pointsOf } from "@workbook/labs";
 import { benchCard } from "../../cards/lab-cards.ts";
-import { EvaluatorRunner } from "../../features/lab/model/evaluator-runner.ts";
-import type { LearnerMove } from "../../features/lab/model/evaluator-types.ts";
-import { findPosition, type TaskPosition } from "../../features/lab/model/position.ts";
-import { requestDrawing } from "../../features/lab/model/run-request.ts";
-import type { Result } from "../../features/lab/model/state.ts";
-import { createUndoTarget } from "../../features/lab/model/undo-target.ts";
+import { EvaluatorRunner } from "../../features/lab/model/evaluator/evaluator-runner.ts";
+import type { LearnerMove } from "../../features/lab/model/evaluator/evaluator-types.ts";
+import { findPosition, type TaskPosition } from "../../features/lab/model/steps/position.ts";
+import { requestDrawing } from "../../features/lab/model/evaluator/run-request.ts";
+import type { Result } from "../../features/lab/model/grade/state.ts";
+import { createUndoTarget } from "../../features/lab/model/loop/undo-target.ts";
 import type { ReplyContext } from "../../features/lab/reply/reply.ts";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { type CommandSummary, isLook as isReadOnly } from "../../runtime/protocol/command-summary.ts";

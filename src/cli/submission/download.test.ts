@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { labOf, starterOf, type Submission } from "@workbook/labs";
 import { unzipSync } from "fflate";
 import { afterAll, describe, expect, test } from "vitest";
-import { findLimitWarning } from "../../features/lab/model/limit-warning.ts";
+import { findLimitWarning } from "../../features/lab/model/loop/limit-warning.ts";
 import { COMMANDS_MAX, DOCUMENTS_MAX, SCRIPT_BYTES_MAX } from "../../runtime/protocol/submission-limits.ts";
 import { workArchive } from "../../workbench/files/work-archive.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";

@@ -25,7 +25,7 @@ test.each([
   ],
   ["test/parity/data/kube-proxy/new/input.yaml", ["test/parity/kube-proxy/kube-proxy.test.ts"]],
   ["docs/book/probes.mdx", ["docs/book/probes.mdx", "test/book/book.test.ts"]],
-  ["src/features/lab/model/state.ts", ["test/sessions/lab-loop.test.ts", "test/sessions/undo.slow.test.ts"]],
+  ["src/features/lab/model/grade/state.ts", ["test/sessions/lab-loop.test.ts", "test/sessions/undo.slow.test.ts"]],
   ["src/features/lab/reply/choose-reply.ts", ["test/sessions/replies.test.ts", "test/sessions/levels.test.ts"]],
   ["src/cli/lock/lab-hash.ts", ["src/cli/lock/lock.test.ts"]],
 ])("%s selects at least %j", (path, expected) => {

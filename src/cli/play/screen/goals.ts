@@ -1,7 +1,7 @@
 // Builds the checklist of a level's goals, each with a mark for its state. The goals are the grade's checks.
 // `card` has the lab's texts and settings, and a `Report` has the result of each check.
 import type { Report } from "@workbook/labs";
-import { holdsIn } from "../../../features/lab/model/steps.ts";
+import { holdsIn } from "../../../features/lab/model/steps/steps.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { savingInstead } from "../../assignment/without-buttons.ts";
 import { InvalidInput } from "../../invalid.ts";

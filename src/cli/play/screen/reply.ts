@@ -1,7 +1,7 @@
 // Builds the reply to the learner's latest answer. It is what the web page would say, adapted to a terminal.
 // A `Finding` is the result of one of the grade's checks, and `card` has the lab's texts and settings.
 import { describeFailure, type Finding } from "@workbook/labs";
-import { isOwnFailure } from "../../../features/lab/model/check-roles.ts";
+import { isOwnFailure } from "../../../features/lab/model/grade/check-roles.ts";
 import { chooseReply as choosePageReply } from "../../../features/lab/reply/choose-reply.ts";
 import type { LabReply, ReplyContext } from "../../../features/lab/reply/reply.ts";
 import { gap as sentenceSeparator } from "../../../text/join.ts";

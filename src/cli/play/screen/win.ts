@@ -2,7 +2,7 @@
 // lab's texts, and `lab.level` its place in a series, if it is in one.
 import { type Lab, labOf, pointsOf } from "@workbook/labs";
 import { benchCard } from "../../../cards/lab-cards.ts";
-import { listLessons } from "../../../features/lab/model/lessons.ts";
+import { listLessons } from "../../../features/lab/model/steps/lessons.ts";
 import { levelText } from "../../../features/lab/text/level.ts";
 import { loopText } from "../../../features/lab/text/loop.ts";
 import { ruleOf as cutOffLeadIn } from "../../../ui/contents/series-answer.ts";

@@ -5,7 +5,7 @@ import { CodeArea } from "../../../workbench/editor/code-area.tsx";
 import { SizeLimit } from "../../../workbench/editor/size-limit.tsx";
 import { earlyEditor } from "../../../workbench/terminal/handover.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { findBeginning, listMarkedLines } from "../model/bindings.ts";
+import { findBeginning, listMarkedLines } from "../model/editing/bindings.ts";
 
 interface Props {
   readonly card: BenchCard;

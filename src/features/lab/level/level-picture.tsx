@@ -4,7 +4,7 @@ import { LabPicture } from "../../../pictures/drawings/picture.tsx";
 import { type LabDrawing, PLAY_MILLIS } from "../../../runtime/protocol/lab-picture.ts";
 import { Player } from "../../../ui/player/player.tsx";
 import { type Playback, usePlayback } from "../../../ui/player/use-playback.ts";
-import { choosePlaying, type PicturePlaying } from "../model/playing.ts";
+import { choosePlaying, type PicturePlaying } from "../model/levels/playing.ts";
 import type { Winning } from "../state/use-winning.ts";
 import { loopText } from "../text/loop.ts";
 

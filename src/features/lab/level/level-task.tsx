@@ -3,7 +3,7 @@ import "./level.lazy.css";
 import type { MouseEvent, ReactNode } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { largestPaneOf } from "../model/largest-pane.ts";
+import { largestPaneOf } from "../model/levels/largest-pane.ts";
 import { TaskText } from "../widgets/brief.tsx";
 import { levelText } from "../text/level.ts";
 import type { ExampleTarget } from "../series/insert-example.ts";

@@ -8,7 +8,7 @@ import { OrderList } from "../../../ui/answers/order-list.tsx";
 import { TextField } from "../../../ui/answers/text-field.tsx";
 import { Inline } from "../../../ui/prose.tsx";
 import { labQuestionsText } from "../text/lab-questions.ts";
-import { openColumnsOf, type QuestionPart, rowsOf, withKey } from "../model/parts.ts";
+import { openColumnsOf, type QuestionPart, rowsOf, withKey } from "../model/steps/parts.ts";
 
 interface Props extends AnswerProps, QuestionPart {
   /** The cells that the grade has found wrong, each as `row/column`. */

@@ -1,16 +1,23 @@
 import type { Answer } from "@workbook/labs";
 import type { ReactNode, SubmitEvent } from "react";
 import { isEmptyAnswer } from "../../../ui/answers/answer.ts";
-import { areQuestionsOptional, type QuestionStep } from "../model/steps.ts";
-import { isSame } from "../model/submission.ts";
+import { areQuestionsOptional, type QuestionStep } from "../model/steps/steps.ts";
+import { isSame } from "../model/grade/submission.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { loopText } from "../text/loop.ts";
 import { labQuestionsText } from "../text/lab-questions.ts";
-import { findCompleteAnswer, createDraft, hasOptionForNone, isComplete, isOneChoice, withKey } from "../model/parts.ts";
+import {
+  findCompleteAnswer,
+  createDraft,
+  hasOptionForNone,
+  isComplete,
+  isOneChoice,
+  withKey,
+} from "../model/steps/parts.ts";
 import { keepFocus } from "./keep-focus.ts";
 import { Question } from "./question.tsx";
 import { canJudge } from "../reply/reply-to-answer.ts";
-import { isSettled, judgeStep, type StepVerdict } from "../model/verdict.ts";
+import { isSettled, judgeStep, type StepVerdict } from "../model/steps/verdict.ts";
 
 interface Props {
   readonly lab: RunningLab;

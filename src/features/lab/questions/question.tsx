@@ -4,7 +4,7 @@ import { type ReactNode, useId } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { labelsOf } from "../../../ui/answers/answer.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import type { QuestionPart } from "../model/parts.ts";
+import type { QuestionPart } from "../model/steps/parts.ts";
 import { Fields } from "./fields.tsx";
 
 interface Props {

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { Files } from "../../../workbench/editor/files.tsx";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
-import type { TaskStep } from "../model/steps.ts";
+import type { TaskStep } from "../model/steps/steps.ts";
 
 /**
  * Returns the path of the file that a step of the task is about. It looks for the lab's paths in the step's own texts

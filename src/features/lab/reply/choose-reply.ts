@@ -4,8 +4,8 @@
 import { isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { messageOf } from "../../../workbench/findings/findings.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { noteEarlierGap } from "../model/gaps.ts";
-import type { Result } from "../model/state.ts";
+import { noteEarlierGap } from "../model/grade/gaps.ts";
+import type { Result } from "../model/grade/state.ts";
 import { loopText } from "../text/loop.ts";
 import { inviteToBegin } from "./describe-state.ts";
 import { classifyAction } from "./effect.ts";

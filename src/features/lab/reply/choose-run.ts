@@ -2,8 +2,8 @@
 // cluster. The worker draws it in the lab's own picture. If the lab has none, the page records it as a clip: a series
 // of frames of the general Cluster view.
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import { type DrawingRequest, requestDrawing } from "../model/run-request.ts";
-import type { DrawnRun, ResultPicture } from "../model/state.ts";
+import { type DrawingRequest, requestDrawing } from "../model/evaluator/run-request.ts";
+import type { DrawnRun, ResultPicture } from "../model/grade/state.ts";
 import { needsRun } from "./needs-run.ts";
 import type { PictureSources } from "./reply.ts";
 

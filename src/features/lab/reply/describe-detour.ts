@@ -1,8 +1,8 @@
 // The words of a reply to a detour: an action that breaks something for the moment, as a repair may have to. For
 // example, the learner moves a static Pod's manifest away. A reply has a bold `lead`, and a `text` about what happened.
 import type { Finding } from "@workbook/labs";
-import type { TaskPosition } from "../model/position.ts";
-import { listChanges } from "../model/progress.ts";
+import type { TaskPosition } from "../model/steps/position.ts";
+import { listChanges } from "../model/steps/progress.ts";
 import { loopText } from "../text/loop.ts";
 import { describeFailedCheck, hasOwnMessage, isNewFailure } from "./failure.ts";
 import type { GradedContext, ReplyWords } from "./reply.ts";

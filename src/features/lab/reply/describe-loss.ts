@@ -2,8 +2,8 @@
 // happened, and perhaps a further line (`next`). It is about one failed check, `position.failure`, whose text is
 // `failureMessage`.
 import { gap } from "../../../text/join.ts";
-import { breaksIn } from "../model/broken-rule.ts";
-import { isSetback, listChanges } from "../model/progress.ts";
+import { breaksIn } from "../model/steps/broken-rule.ts";
+import { isSetback, listChanges } from "../model/steps/progress.ts";
 import { loopText } from "../text/loop.ts";
 import { describeFailedCheck, explainFailure, hasOwnMessage, isSameFailure } from "./failure.ts";
 import type { GradedContext, ReplyWords } from "./reply.ts";

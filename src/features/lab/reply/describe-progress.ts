@@ -2,7 +2,7 @@
 // what has improved, the bold `lead` "Closer.", a `text` about what still fails, and perhaps a further line (`next`).
 import type { Finding } from "@workbook/labs";
 import { gap } from "../../../text/join.ts";
-import { listChanges, listOpenMilestones } from "../model/progress.ts";
+import { listChanges, listOpenMilestones } from "../model/steps/progress.ts";
 import { loopText } from "../text/loop.ts";
 import { describeFailedCheck, explainFailure, hasOwnMessage } from "./failure.ts";
 import type { GradedContext, ReplyWords } from "./reply.ts";

@@ -2,7 +2,7 @@
 // `lead`, a `text` about what happened, and perhaps a further line (`next`).
 import { formatFact } from "@workbook/labs";
 import { gapLine } from "../../../workbench/findings/findings.ts";
-import { findNewGap } from "../model/gaps.ts";
+import { findNewGap } from "../model/grade/gaps.ts";
 import { loopText } from "../text/loop.ts";
 import { explainFailure } from "./failure.ts";
 import { explainNginxError } from "./nginx-error.ts";

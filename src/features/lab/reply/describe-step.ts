@@ -1,8 +1,8 @@
 // The words of a reply when an action has completed one step of a lab's task, but not the whole lab. Such a reply has
 // `praise` for that step, and may have a `text` about the check that still fails.
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { TaskPosition } from "../model/position.ts";
-import { listGainedSteps, type TaskStep } from "../model/steps.ts";
+import type { TaskPosition } from "../model/steps/position.ts";
+import { listGainedSteps, type TaskStep } from "../model/steps/steps.ts";
 import { loopText } from "../text/loop.ts";
 import { isSameFailure } from "./failure.ts";
 import type { GradedContext, ReplyWords } from "./reply.ts";

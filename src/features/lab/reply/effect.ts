@@ -1,10 +1,10 @@
 // Classifies what the learner's latest action has achieved, by comparing its grade with the one before. Each class has
 // its own kind of reply. `position.failure` is the one failed check that the reply will be about.
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { findNewGap } from "../model/gaps.ts";
-import { isDamage, isSetback, listChanges } from "../model/progress.ts";
-import type { Result } from "../model/state.ts";
-import { listGainedSteps } from "../model/steps.ts";
+import { findNewGap } from "../model/grade/gaps.ts";
+import { isDamage, isSetback, listChanges } from "../model/steps/progress.ts";
+import type { Result } from "../model/grade/state.ts";
+import { listGainedSteps } from "../model/steps/steps.ts";
 import type { Situation } from "./reply.ts";
 
 export type ActionEffect =

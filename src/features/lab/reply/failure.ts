@@ -2,7 +2,7 @@
 // try (`next`). `position.failure` is the one failed check that a reply is about.
 import { describeFailure, type Finding } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import { isSame } from "../model/submission.ts";
+import { isSame } from "../model/grade/submission.ts";
 import type { FailureMessage, GradedContext } from "./reply.ts";
 
 /** The lab's sentence about what happened when this check failed. */

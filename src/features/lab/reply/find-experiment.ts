@@ -8,12 +8,12 @@ import {
   type ReplayRequest,
   replayRequestFor,
 } from "../../../workbench/watch/replay-request.ts";
-import { STARTER_RUNS } from "../model/starter-runs.ts";
-import type { Result } from "../model/state.ts";
-import { isQuestion, type QuestionStep } from "../model/steps.ts";
+import { STARTER_RUNS } from "../model/evaluator/starter-runs.ts";
+import type { Result } from "../model/grade/state.ts";
+import { isQuestion, type QuestionStep } from "../model/steps/steps.ts";
 import type { Situation } from "./reply.ts";
-import { findCompleteAnswer, rowsOf } from "../model/parts.ts";
-import { judgeStep } from "../model/verdict.ts";
+import { findCompleteAnswer, rowsOf } from "../model/steps/parts.ts";
+import { judgeStep } from "../model/steps/verdict.ts";
 
 /** Returns the request to play the experiment. Undefined if it is not needed, or would give an answer away. */
 export function findExperiment(situation: Situation): ReplayRequest | undefined {

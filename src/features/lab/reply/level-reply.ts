@@ -4,8 +4,8 @@
 // (`wait`).
 import { gap, separator } from "../../../text/join.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { largestPaneOf } from "../model/largest-pane.ts";
-import { listChanges } from "../model/progress.ts";
+import { largestPaneOf } from "../model/levels/largest-pane.ts";
+import { listChanges } from "../model/steps/progress.ts";
 import { levelText } from "../text/level.ts";
 import { describeProgress } from "./describe-progress.ts";
 import { describeRefusal, describeUnsimulated } from "./describe-refusal.ts";

@@ -2,9 +2,9 @@
 // learner's work in a fresh cluster, so it has its own Pods and numbers.
 import type { Finding } from "@workbook/labs";
 import { type BenchCard, isAidedLevel } from "../../../runtime/protocol/card.ts";
-import { findCompleteAnswer } from "../model/parts.ts";
-import type { Result } from "../model/state.ts";
-import { isQuestion, type QuestionStep } from "../model/steps.ts";
+import { findCompleteAnswer } from "../model/steps/parts.ts";
+import type { Result } from "../model/grade/state.ts";
+import { isQuestion, type QuestionStep } from "../model/steps/steps.ts";
 import type { PictureSources } from "./reply.ts";
 
 export function needsRun(sources: PictureSources, result: Result): boolean {

@@ -1,8 +1,8 @@
 // Decides what the result's pane shows: a picture, and the reply below it, which are about the same failed check. The
 // picture is of the learner's own cluster, or of a test run: one play of their answer in a fresh cluster.
 import { drawsRun, isAidedLevel, keepsRun } from "../../../runtime/protocol/card.ts";
-import { type DrawingRequest, isWorthDrawing } from "../model/run-request.ts";
-import type { DrawnRun } from "../model/state.ts";
+import { type DrawingRequest, isWorthDrawing } from "../model/evaluator/run-request.ts";
+import type { DrawnRun } from "../model/grade/state.ts";
 import { loopText } from "../text/loop.ts";
 import { chooseReply } from "./choose-reply.ts";
 import { chooseRun, drawingOf } from "./choose-run.ts";

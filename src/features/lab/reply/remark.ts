@@ -1,8 +1,8 @@
 // Chooses the warning below a picture that would otherwise seem to contradict the reply. The picture shows either a
 // test run of the learner's work, or their own cluster.
 import { mainActivityOf } from "../../../runtime/protocol/card.ts";
-import type { DrawingRequest } from "../model/run-request.ts";
-import type { ResultPicture } from "../model/state.ts";
+import type { DrawingRequest } from "../model/evaluator/run-request.ts";
+import type { ResultPicture } from "../model/grade/state.ts";
 import { loopText } from "../text/loop.ts";
 import { drawingOf } from "./choose-run.ts";
 import type { PictureSources } from "./reply.ts";

@@ -3,14 +3,14 @@
 import { describeFailure, filledMessage, type Finding, literalFinding } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { takesFilesOrCommands, isRepair } from "../model/is-solved.ts";
-import type { LoopState, Result } from "../model/state.ts";
-import { isGuess, isQuestion, type QuestionStep } from "../model/steps.ts";
+import { takesFilesOrCommands, isRepair } from "../model/grade/is-solved.ts";
+import type { LoopState, Result } from "../model/grade/state.ts";
+import { isGuess, isQuestion, type QuestionStep } from "../model/steps/steps.ts";
 import { replyToMistake } from "./reply-to-mistake.ts";
 import type { LabReply, ReplyContext } from "./reply.ts";
 import { loopText } from "../text/loop.ts";
 import { labQuestionsText } from "../text/lab-questions.ts";
-import { judgeStep } from "../model/verdict.ts";
+import { judgeStep } from "../model/steps/verdict.ts";
 
 /** Returns that reply. Undefined where something else matters more, such as damage that the learner has done. */
 export function replyToAnswer({ card, state, position }: ReplyContext): LabReply | undefined {

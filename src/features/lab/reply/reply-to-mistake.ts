@@ -2,8 +2,8 @@
 // the right answer. Other questions only have their mistake pointed out, so that the learner can try again.
 import { describeFailure, factsOf, filledMessage, type Finding, formatFact, isMatrix } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { Result } from "../model/state.ts";
-import { isGuess, type QuestionStep } from "../model/steps.ts";
+import type { Result } from "../model/grade/state.ts";
+import { isGuess, type QuestionStep } from "../model/steps/steps.ts";
 import { labQuestionsText } from "../text/lab-questions.ts";
 import type { LabReply } from "./reply.ts";
 

@@ -1,8 +1,8 @@
 // The types of a reply, which is the text below a lab's picture about the learner's last edit, command or answer.
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { FoundFact, LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
-import type { TaskPosition } from "../model/position.ts";
-import type { LoopState, Result, ResultPicture } from "../model/state.ts";
+import type { TaskPosition } from "../model/steps/position.ts";
+import type { LoopState, Result, ResultPicture } from "../model/grade/state.ts";
 
 /** A reply, whose texts are Markdown and are shown in this order: `praise`, `lead`, `text`, `next` and `notes`. */
 export interface LabReply {

@@ -2,7 +2,7 @@ import { type ReactNode, type RefObject, useEffect, useRef, useState } from "rea
 import { type BenchCard, followsEdits } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { WaitNote } from "../../../workbench/terminal/wait-note.tsx";
-import type { LoopState } from "../model/state.ts";
+import type { LoopState } from "../model/grade/state.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { reveal } from "../widgets/reveal.ts";
 import { loopText } from "../text/loop.ts";

@@ -3,7 +3,7 @@ import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import type { Verdict } from "../../../pictures/drawings/contract.ts";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
 import { componentOf } from "../../../pictures/views/load.ts";
-import type { Clip } from "../model/state.ts";
+import type { Clip } from "../model/grade/state.ts";
 
 interface Props {
   /** The recording: either one animated drawing, or a list of frames of the Cluster view. */

@@ -7,7 +7,7 @@ import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
-import { verdictOf } from "../model/picture-verdict.ts";
+import { verdictOf } from "../model/levels/picture-verdict.ts";
 import type { Presentation } from "../reply/presentation.ts";
 import { useIsLongCommandRunning } from "../state/use-long-command.ts";
 import type { RunningLab } from "../state/use-loop.ts";

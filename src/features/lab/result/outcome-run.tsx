@@ -3,8 +3,8 @@
 import { canStepInto } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { keepsRun } from "../../../runtime/protocol/card.ts";
-import { verdictOf } from "../model/picture-verdict.ts";
-import type { DrawnRun } from "../model/state.ts";
+import { verdictOf } from "../model/levels/picture-verdict.ts";
+import type { DrawnRun } from "../model/grade/state.ts";
 import type { Presentation } from "../reply/presentation.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { RunPicture } from "./run-picture.tsx";

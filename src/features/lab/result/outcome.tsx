@@ -1,6 +1,6 @@
 import { type ReactNode, useRef, useState } from "react";
 import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
-import type { ResultPicture } from "../model/state.ts";
+import type { ResultPicture } from "../model/grade/state.ts";
 import { choosePresentation, type Presentation, type PresentationSources } from "../reply/presentation.ts";
 import { Conditions, reportInView } from "../series/conditions.tsx";
 import { Sparks } from "../series/sparks.tsx";

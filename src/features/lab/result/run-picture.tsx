@@ -4,8 +4,8 @@ import { measureText } from "../../../pictures/drawings/measure.ts";
 import { PLAY_MILLIS } from "../../../runtime/protocol/lab-picture.ts";
 import { Player } from "../../../ui/player/player.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
-import { WIN_PLAY_MILLIS } from "../model/playing.ts";
-import type { Clip, DrawnRun } from "../model/state.ts";
+import { WIN_PLAY_MILLIS } from "../model/levels/playing.ts";
+import type { Clip, DrawnRun } from "../model/grade/state.ts";
 import { loopText } from "../text/loop.ts";
 import { ClipView } from "./clip-view.tsx";
 

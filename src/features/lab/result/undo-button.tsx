@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { firstLineOf, isUndoable } from "../../../runtime/protocol/command-summary.ts";
-import type { LoopState } from "../model/state.ts";
+import type { LoopState } from "../model/grade/state.ts";
 import { loopText } from "../text/loop.ts";
 
 interface Props {

@@ -1,7 +1,7 @@
 import { BOOK_PROJECT } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { LazyReward } from "../../project/stage/lazy-project.tsx";
-import type { LearnerAction } from "../model/state.ts";
+import type { LearnerAction } from "../model/grade/state.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 
 /**

@@ -11,17 +11,17 @@ import { LazyManageFiles, LazyStageNotice } from "../../project/stage/lazy-proje
 import { useFinaleHelp } from "./finale-help.tsx";
 import { ScreenFrame } from "./screen-frame.tsx";
 import { Layout, needsCluster, type TerminalUse } from "../widgets/layout.tsx";
-import type { LearnerAction } from "../model/state.ts";
+import type { LearnerAction } from "../model/grade/state.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { findQuestionPicture } from "../questions/question-picture.tsx";
-import { linesToRun, lineToLook } from "../model/remote-shell.ts";
+import { linesToRun, lineToLook } from "../model/loop/remote-shell.ts";
 import { Outcome } from "../result/outcome.tsx";
 import { useReward } from "../result/use-reward.tsx";
 import { reveal } from "../widgets/reveal.ts";
 import { Guide } from "../task/guide.tsx";
 import { loopText } from "../text/loop.ts";
 import { needsTerminal, opensInTerminal, TerminalStack } from "../widgets/terminal-stack.tsx";
-import { WIN_PLAY_MILLIS } from "../model/playing.ts";
+import { WIN_PLAY_MILLIS } from "../model/levels/playing.ts";
 import { useWinning } from "../state/use-winning.ts";
 import { type ScreenProps, useScreen } from "../state/use-screen.ts";
 

@@ -8,7 +8,7 @@ import { EarlyCaption, EarlyTerminal } from "./early-panes.tsx";
 import { EarlyFrame, type FirstFrame } from "./first-frame.tsx";
 import { Conditions } from "../series/conditions.tsx";
 import { LevelFile } from "../level/level-file.tsx";
-import { pathOfLevel } from "../model/bindings.ts";
+import { pathOfLevel } from "../model/editing/bindings.ts";
 import { LevelPicture } from "../level/level-picture.tsx";
 import { LevelTask } from "../level/level-task.tsx";
 

@@ -2,8 +2,8 @@ import type { Report } from "@workbook/labs";
 import type { ReactNode } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import type { Result } from "../model/state.ts";
-import { holdsIn } from "../model/steps.ts";
+import type { Result } from "../model/grade/state.ts";
+import { holdsIn } from "../model/steps/steps.ts";
 import { levelFrameText } from "../text/level-frame.ts";
 
 interface Props {

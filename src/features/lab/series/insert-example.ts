@@ -1,8 +1,8 @@
 import type { Console } from "../../../runtime/console/console.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { insertText } from "../../../workbench/editor/use-indented-paste.ts";
-import { findBeginning, pathOfLevel } from "../model/bindings.ts";
-import { commandOf, findSelection, insertSnippet } from "../model/snippets.ts";
+import { findBeginning, pathOfLevel } from "../model/editing/bindings.ts";
+import { commandOf, findSelection, insertSnippet } from "../model/editing/snippets.ts";
 
 /** The terminal and the files of a running level. */
 export interface ExampleTarget {

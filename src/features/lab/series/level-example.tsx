@@ -1,5 +1,5 @@
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
-import { listSnippets } from "../model/snippets.ts";
+import { listSnippets } from "../model/editing/snippets.ts";
 import { levelFrameText } from "../text/level-frame.ts";
 import { levelText } from "../text/level.ts";
 import { drawLines } from "./example-lines.tsx";

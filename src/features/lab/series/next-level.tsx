@@ -10,7 +10,7 @@ import { useAnswerPath } from "../../../ui/use-is-embedded.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { levelText } from "../text/level.ts";
 import { LevelLink } from "./level-link.tsx";
-import type { NumberedLevel, Onward } from "../model/onward.ts";
+import type { NumberedLevel, Onward } from "../model/levels/onward.ts";
 
 /** Preparing the next level keeps two workers busy, so it waits until the win has been painted. */
 const PREPARE_DELAY_MILLIS = 100;

@@ -4,13 +4,13 @@ import { lazy, type ReactNode } from "react";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Inline } from "../../../ui/prose.tsx";
 import type { RunningLab } from "../state/use-loop.ts";
-import { takeawayOf } from "../model/takeaway.ts";
+import { takeawayOf } from "../model/levels/takeaway.ts";
 import { useReadingPause } from "./use-reading-pause.ts";
 import { SolvedHeading } from "../widgets/solved-heading.tsx";
 import { levelText } from "../text/level.ts";
 import { LevelLink } from "./level-link.tsx";
 import { NextLevel } from "./next-level.tsx";
-import type { Onward } from "../model/onward.ts";
+import type { Onward } from "../model/levels/onward.ts";
 import { Sparks } from "./sparks.tsx";
 import { useOnward } from "../state/use-onward.ts";
 

@@ -7,7 +7,7 @@ import { versionsIn } from "../../../runtime/storage/work/project-history.ts";
 import { confirmThen } from "../../../ui/confirm.ts";
 import { filesAt } from "../../../workbench/files/stage-files.ts";
 import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";
-import { restoredAnswers } from "../model/points.ts";
+import { restoredAnswers } from "../model/steps/points.ts";
 import { scoreText } from "../text/score.ts";
 import type { RunningLab } from "./use-loop.ts";
 

@@ -13,7 +13,7 @@ import { hasSavedCommands } from "../../../workbench/session/load-start-state.ts
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { downloadedFiles } from "../../project/stage/downloaded-files.ts";
-import { hasStarterFiles, isSame, selectSubmission } from "../model/submission.ts";
+import { hasStarterFiles, isSame, selectSubmission } from "../model/grade/submission.ts";
 import { loopText } from "../text/loop.ts";
 import { type StoredGrades, useStoredGrades } from "./use-stored-grades.ts";
 import { useWorkFiles, type WorkFiles, type WorkSources } from "./use-work-files.ts";

@@ -2,8 +2,8 @@ import type { ClusterView } from "@workbook/engine";
 import { useEffect, useEffectEvent } from "react";
 import { callOnce } from "../../../runtime/client/call-once.ts";
 import type { Failure } from "../../../runtime/protocol/calls.ts";
-import type { DrawingRequest } from "../model/run-request.ts";
-import type { DrawnRun, ResultPicture } from "../model/state.ts";
+import type { DrawingRequest } from "../model/evaluator/run-request.ts";
+import type { DrawnRun, ResultPicture } from "../model/grade/state.ts";
 
 /**
  * Records a short replay (a clip) of the cluster around a failed check, and passes it to `onRecorded`. Recording is

@@ -5,9 +5,9 @@ import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";
 import type { LabAttempt } from "./use-attempt.ts";
-import { LabLoop, type OnGraded } from "../model/loop.ts";
-import type { TaskPosition } from "../model/position.ts";
-import type { LoopState } from "../model/state.ts";
+import { LabLoop, type OnGraded } from "../model/loop/loop.ts";
+import type { TaskPosition } from "../model/steps/position.ts";
+import type { LoopState } from "../model/grade/state.ts";
 
 interface Options {
   /** The lab's description. */

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import type { Gesture } from "../model/state.ts";
+import type { Gesture } from "../model/grade/state.ts";
 import type { RunningLab } from "./use-loop.ts";
 
 /** After this long without a keystroke, typing counts as finished, and the level replies to it. */

@@ -6,7 +6,7 @@ import type { LastFailure } from "../../../runtime/storage/last-failure.ts";
 import type { LabWork } from "../../../runtime/storage/progress.ts";
 import { saveLab } from "../../../workbench/session/save-lab.ts";
 import type { WorkStore } from "../../../workbench/session/work-store.ts";
-import { isSolvedBy } from "../model/is-solved.ts";
+import { isSolvedBy } from "../model/grade/is-solved.ts";
 
 interface Options {
   readonly card: BenchCard;

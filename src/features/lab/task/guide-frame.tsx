@@ -7,7 +7,7 @@ import { Scroller } from "../../../workbench/panes/scroller.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import type { ExampleTarget } from "../series/insert-example.ts";
 import { FoldedExample } from "../series/example.tsx";
-import type { TaskStep } from "../model/steps.ts";
+import type { TaskStep } from "../model/steps/steps.ts";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "../widgets/brief.tsx";
 

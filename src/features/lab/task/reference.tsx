@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { labelsOf, stripMarkdown } from "../../../ui/answers/answer.ts";
 import type { BenchCard, Reference } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { entriesOf } from "../model/entries.ts";
+import { entriesOf } from "../model/steps/entries.ts";
 import type { LabAttempt } from "../state/use-attempt.ts";
 import { Diff } from "../../../workbench/editor/diff.tsx";
 

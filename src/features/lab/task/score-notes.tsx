@@ -7,11 +7,17 @@ import type { MouseEvent, ReactNode } from "react";
 import type { BestWork } from "../../../runtime/storage/progress.ts";
 import { DownloadSeries } from "../../../workbench/files/download-series.tsx";
 import { DownloadWork } from "../../../workbench/files/download-work.tsx";
-import type { TaskStep } from "../model/steps.ts";
+import type { TaskStep } from "../model/steps/steps.ts";
 import type { RunningLab } from "../state/use-loop.ts";
 import { loopText } from "../text/loop.ts";
 import { scoreText } from "../text/score.ts";
-import { describeBest, describeBonus, describePoints, isWorthOffering, listOpenQuestions } from "../model/points.ts";
+import {
+  describeBest,
+  describeBonus,
+  describePoints,
+  isWorthOffering,
+  listOpenQuestions,
+} from "../model/steps/points.ts";
 import type { BestWorkOffer } from "../state/best-work-offer.ts";
 import type { LabScore } from "../state/use-score.ts";
 

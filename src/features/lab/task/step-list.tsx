@@ -1,5 +1,5 @@
 import type { KeyboardEvent, ReactNode } from "react";
-import type { TaskPosition } from "../model/position.ts";
+import type { TaskPosition } from "../model/steps/position.ts";
 import { loopText } from "../text/loop.ts";
 
 interface Props extends Pick<TaskPosition, "steps" | "current"> {

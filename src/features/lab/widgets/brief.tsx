@@ -2,7 +2,7 @@ import { memo, type NamedExoticComponent, type ReactNode } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { Prose } from "../../../ui/prose.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { partsOfTask } from "../model/task-parts.ts";
+import { partsOfTask } from "../model/steps/task-parts.ts";
 
 interface Props {
   readonly card: BenchCard;

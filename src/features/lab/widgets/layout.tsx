@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { type BenchCard, isAidedLevel } from "../../../runtime/protocol/card.ts";
 import { Split } from "../../../workbench/panes/split.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { type LargestPane, largestPaneOf } from "../model/largest-pane.ts";
+import { type LargestPane, largestPaneOf } from "../model/levels/largest-pane.ts";
 
 /** The contents of a lab's panes. A pane that is null is left out. */
 export interface LabPanes {

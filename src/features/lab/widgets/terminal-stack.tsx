@@ -1,8 +1,8 @@
 // The pane of a lab's terminal, and the rules for when a lab needs it.
 import { type ReactNode, useRef, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
-import { largestPaneOf } from "../model/largest-pane.ts";
-import { isGuess, isQuestion, listSteps, type TaskStep } from "../model/steps.ts";
+import { largestPaneOf } from "../model/levels/largest-pane.ts";
+import { isGuess, isQuestion, listSteps, type TaskStep } from "../model/steps/steps.ts";
 import { labQuestionsText } from "../text/lab-questions.ts";
 
 interface Props {
