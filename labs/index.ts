@@ -71,7 +71,7 @@ export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
 export { drawParameters, simplestOf } from "./grading/draw.ts";
 export {
   advanceCached,
-  moved, // The world after the faults and commands of a `Move`.
+  moved, // The world after the steps of a `Move`.
 } from "./grading/timeline.ts";
 export { stage, type Staged, stageStarter, starterOf } from "./grading/stage.ts";
 export { isComplete } from "./grading/complete-line.ts";

@@ -5,7 +5,7 @@ import { parseYaml } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { grade } from "../grading/grade.ts";
 import { compileLab, type CustomLab } from "./compile.ts";
-import { LAB_SCHEMA } from "./schema/schema-v1.ts";
+import { LAB_SCHEMA_V1 } from "./upgrade/schema-v1.ts";
 
 const HEAD = "schema: workbook.lab/v1\nanswer: commands\n";
 const PUBLISHED = new URL("../../static/schema/workbook.lab.v1.json", import.meta.url);
@@ -24,7 +24,7 @@ function problem(text: string, task?: string): string {
 }
 
 test("the published schema is current", async () => {
-  const schema = { $schema: "http://json-schema.org/draft-07/schema#", title: "workbook.lab/v1", ...LAB_SCHEMA };
+  const schema = { $schema: "http://json-schema.org/draft-07/schema#", title: "workbook.lab/v1", ...LAB_SCHEMA_V1 };
   await expect(`${JSON.stringify(schema, null, 2)}\n`).toMatchFileSnapshot(fileURLToPath(PUBLISHED));
 });
 
@@ -32,7 +32,7 @@ test.each([
   [ANY, ""],
   ["", "lab.yaml:1:1:the field checks is required"],
   [`${ANY}    points: two\n`, 'lab.yaml:8:5:checks[0].points: expected a whole number, found "two"'],
-  [`${ANY}    constructor: 1\n`, "lab.yaml:8:5:checks[0].constructor: unknown field; the fields are id, title"],
+  [`${ANY}    constructor: 1\n`, "lab.yaml:8:5:checks[0].constructor: unknown field; the fields are id, points"],
   [`${ANY}    when: soon\n`, "lab.yaml:8:5:checks[0].when: expected one of end, always"],
   [`${ANY}cluster: { workers: 5000 }\n`, "lab.yaml:8:12:cluster.workers: expected a number from 1 to 20"],
   [`${ANY}hints:\n`, "lab.yaml:8:1:hints: expected a list, found nothing"],

@@ -4,7 +4,6 @@ import { valuesAt } from "../checks/goals.ts";
 import { podsOf } from "../checks/pod-lines.ts";
 import { substitute, variablesIn } from "../scenario/placeholders.ts";
 import type { DataStep } from "../scenario/step.ts";
-import { upgradeAddresses, upgradeNames } from "../model/aliases.ts";
 
 const NAME = /^(pod|node)Of\/([\w.-]+)(?:\/(\d+))?$/;
 const OWNER = /^(?:pod|node|service)\//;
@@ -14,7 +13,7 @@ export function resolveStep(
   unresolved: DataStep,
   { start, world }: Readonly<Record<"start" | "world", World>>,
 ): DataStep {
-  const step = upgradeAddresses(withNames(unresolved, start));
+  const step = withNames(unresolved, start);
   const owners = variablesIn(step).filter((name) => OWNER.test(name));
   return substitute(step, Object.fromEntries(owners.map((owner) => [owner, addressOf(world, owner)])));
 }
@@ -23,8 +22,7 @@ export function resolveStep(
  * `<<podOf/web>>` is the name of the first Pod with the label `app: web`, `<<podOf/web/1>>` that of the second, and
  * `<<nodeOf/web>>` the first one's node. If there is no such Pod, the result is `<podOf/web>`, which names nothing.
  */
-export function withNames<Template>(unresolved: Template, world: World): Template {
-  const template = upgradeNames(unresolved);
+export function withNames<Template>(template: Template, world: World): Template {
   const names = variablesIn(template).flatMap((name) => {
     const [, kind, app, index = "0"] = NAME.exec(name) ?? [];
     if (app === undefined) return [];

@@ -7,6 +7,7 @@ import { type ItemSpec, QUIZ_SCHEMA, QUIZ_TEXT_SCHEMA, quizOf, validateQuiz } fr
 import { either, list, mapping, name, text } from "./schema/schema-parts.ts";
 import { type LabFieldError, TEXT_FILE, type YamlFieldPath } from "./source.ts";
 import { labFormatText } from "./text/catalog.ts";
+import { errorAsWritten, upgradeQuestion } from "./upgrade/spellings.ts";
 import { errorIf, type Parsed, parseFile, requireOneOf } from "./yaml-file.ts";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
@@ -39,15 +40,21 @@ const KEY_SCHEMAS: ByName<Schema> = { number: { type: "number" }, text: KEYS, mu
 export function parseQuiz(id: string, source: Readonly<Record<"definition" | "text", string>>): Parsed<CustomQuiz> {
   // `validateQuestions` words this limit for a teacher.
   const schema = { ...QUIZ_SCHEMA, maxProperties: Infinity };
-  const specs = parseFile({ file: "quiz.yaml", text: source.definition }, schema, validateQuestions);
+  const specs = parseFile({ file: "quiz.yaml", text: source.definition }, schema, (value: ByName<ItemSpec>) =>
+    validateQuestions(upgraded(value)).map((error) => errorAsWritten(value, error)),
+  );
   if ("problem" in specs) return specs;
-  const quiz = quizOf(id, specs.value);
+  const quiz = { ...quizOf(id, upgraded(specs.value)), writtenRuns: quizOf(id, specs.value).runs ?? {} };
   const texts = parseFile<Texts>({ file: TEXT_FILE, text: source.text }, TEXTS_SCHEMA, (value) =>
     validateTexts(quiz, value),
   );
   if ("problem" in texts) return texts;
   const words = Object.entries(texts.value.quiz).map(([question, own]) => [question, { options: {}, ...own }] as const);
   return { title: texts.value.title, quiz, words: Object.fromEntries(words) };
+}
+
+function upgraded(specs: ByName<ItemSpec>): ByName<ItemSpec> {
+  return Object.fromEntries(Object.entries(specs).map(([id, spec]) => [id, upgradeQuestion(spec)]));
 }
 
 function validateQuestions(specs: ByName<ItemSpec>): readonly LabFieldError[] {

@@ -1,12 +1,10 @@
 // Reads the files of a lab, built-in or custom, and checks them.
 import type { Lab } from "../model/lab.ts";
 import type { LabWords } from "../text/words.ts";
-import type { Schema } from "./schema/json-schema.ts";
 import { checkSourceLimits } from "./limits.ts";
-import { LAB_SCHEMA } from "./schema/schema-v1.ts";
-import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./schema/schema.ts";
+import { TEXT_SCHEMA } from "./schema/schema.ts";
 import { parseStage } from "./stages/parse-stage.ts";
-import { type LabSource, TEXT_FILE } from "./source.ts";
+import { type LabFieldError, type LabSource, TEXT_FILE } from "./source.ts";
 import type { LabSpec } from "../model/spec.ts";
 import type { StageDefinition } from "./stages/stage-definition.ts";
 import { orderSteps } from "./steps.ts";
@@ -14,7 +12,8 @@ import { validateLabText, type LabText, messagesOf } from "./text.ts";
 import { validateLabSpec } from "./validation/validate.ts";
 import { validateLevelPlaces } from "./validation/validate-level-places.ts";
 import { refuseStageFields } from "./validation/validate-stage.ts";
-import { pinnedFields, type SpecV1, upgradedSpec, upgradedText } from "./version-1.ts";
+import { withFactsOfOlderOptions } from "./upgrade/picture-options.ts";
+import { readDefinition } from "./upgrade/upgrade.ts";
 import { type Parsed, parseFile } from "./yaml-file.ts";
 import { labFormatText } from "./text/catalog.ts";
 
@@ -34,39 +33,56 @@ export interface ParsedLab {
 export function parseLab(source: LabSource, hasCode: boolean = false): Parsed<ParsedLab> {
   const limitError = checkSourceLimits(source);
   if (limitError !== undefined) return { problem: limitError };
-  const files = Object.keys(source.start);
-  const toVersion2 = (value: LabSpec | SpecV1): LabSpec => (isVersion2(value) ? value : upgradedSpec(value, files));
-  const definition = parseFile<LabSpec | SpecV1>({ file: "lab.yaml", text: source.definition }, schemaFor, (value) => {
-    const spec = toVersion2(value);
-    return isStageSpec(spec)
-      ? []
-      : [
-          ...refuseStageFields(spec),
-          ...validateLabSpec(spec, { files, hasCode }),
-          ...validateLevelPlaces(spec, source.start),
-        ];
-  });
+  const definition = readDefinition(source);
   if ("problem" in definition) return definition;
+  const { spec, written, version1 } = definition;
+  const [error] = isStageSpec(spec) ? [] : validateLab(spec, source, hasCode);
+  if (error !== undefined) return { problem: definition.locate(error) };
   const [, title, task] = /^# +(\S.*)\n+(\S[^]*)$/.exec(source.task.trim()) ?? [];
   if (title === undefined || task === undefined) {
     const message = labFormatText.taskHeading();
     return { problem: { file: "task.md", line: 1, column: 1, message } };
   }
-  const original = definition.value;
-  const spec = toVersion2(original);
   const heading = { title: title.trim(), task };
   if (isStageSpec(spec)) {
-    const parsed = parseStage(source, spec, hasCode);
+    const parsed = parseStage(source, definition, hasCode);
     if ("problem" in parsed) return parsed;
-    const { stage, start } = parsed;
-    const pinned = { rules: { ...rulesIn(parsed.spec), stage } };
-    const messages = messagesOf(parsed.spec, parsed.text, heading);
-    return { spec: parsed.spec, pinned, messages, start, stage, checkpoint: spec.checkpoint };
+    const { stage, start, written: inherited } = parsed;
+    const pictures = stage.pictures.map((one, index) =>
+      withFactsOfOlderOptions(one, inherited.stage.pictures[index], start),
+    );
+    return {
+      spec: withPictureFacts(parsed.spec, inherited.spec, start),
+      pinned: { rules: { ...rulesIn(inherited.spec), stage: inherited.stage } },
+      messages: messagesOf(parsed.spec, parsed.text, heading),
+      start,
+      stage: { ...stage, pictures },
+      checkpoint: spec.checkpoint,
+    };
   }
-  const text = isVersion2(original) ? parseText(source, spec) : { value: upgradedText(original) };
+  const text = version1 === undefined ? parseText(source, spec) : { value: version1.text };
   if ("problem" in text) return text;
-  const pinned = isVersion2(original) ? { rules: rulesIn(spec) } : pinnedFields(original);
-  return { spec, pinned, messages: messagesOf(spec, text.value, heading), start: source.start };
+  return {
+    spec: withPictureFacts(spec, written, source.start),
+    pinned: version1?.pinned ?? { rules: rulesIn(written) },
+    messages: messagesOf(spec, text.value, heading),
+    start: source.start,
+  };
+}
+
+function validateLab(spec: LabSpec, { start }: LabSource, hasCode: boolean): readonly LabFieldError[] {
+  return [
+    ...refuseStageFields(spec),
+    ...validateLabSpec(spec, { files: Object.keys(start), hasCode }),
+    ...validateLevelPlaces(spec, start),
+  ];
+}
+
+function withPictureFacts(spec: LabSpec, written: LabSpec, start: LabSource["start"]): LabSpec {
+  const { picture } = spec;
+  return typeof picture === "object"
+    ? { ...spec, picture: withFactsOfOlderOptions(picture, written.picture, start) }
+    : spec;
 }
 
 function isStageSpec({ project, continues }: LabSpec): boolean {
@@ -93,16 +109,4 @@ function parseText({ text }: LabSource, spec: LabSpec): Parsed<{ readonly value:
   const parsed = parseFile<LabText>({ file: TEXT_FILE, text }, TEXT_SCHEMA, (value) => validateLabText(spec, value));
   if ("problem" in parsed || parsed.value.steps === undefined) return parsed;
   return { value: { ...parsed.value, steps: orderSteps(parsed.value.steps, text) } };
-}
-
-function versionOf(value: unknown): unknown {
-  return typeof value === "object" && value !== null && "schema" in value ? value.schema : undefined;
-}
-
-function isVersion2(value: LabSpec | SpecV1): value is LabSpec {
-  return versionOf(value) !== "workbook.lab/v1";
-}
-
-function schemaFor(value: unknown): Schema {
-  return versionOf(value) === "workbook.lab/v1" ? LAB_SCHEMA : LAB_SCHEMA_V2;
 }

@@ -5,7 +5,6 @@ import { fork } from "../checks/fork.ts";
 import type { Run } from "../model/run.ts";
 import type { TruthValue } from "../scenario/recording.ts";
 import type { Seen, Step } from "../scenario/step.ts";
-import { upgradeStartStep } from "../model/aliases.ts";
 import { forEachCase } from "./each.ts";
 import { addressesIn, resolveStep, withNames } from "./names.ts";
 import type { ObservationSpec, RunSpec, StepSpec } from "../model/spec.ts";
@@ -33,7 +32,7 @@ function memoizeByJson<Spec, Built>(build: (spec: Spec) => Built): (spec: Spec) 
 }
 
 function buildStart(start: RunSpec["start"]): Run["start"] {
-  return typeof start === "object" ? (world) => fork(world, start.map(upgradeStartStep)).world : start;
+  return typeof start === "object" ? (world) => fork(world, start).world : start;
 }
 
 export function expandStep(step: StepSpec): readonly StepSpec[] {

@@ -1,7 +1,6 @@
 import type { Fault, World } from "@workbook/engine";
-import type { Drawn, Play, TimedSteps } from "../model/lab.ts";
+import type { Drawn, Play, Move } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
-import { stepsOfFault, toMove } from "../model/aliases.ts";
 import { resolveStep } from "./names.ts";
 import type { ClientSpec, FaultSpec, LabSpec } from "../model/spec.ts";
 import { objectsMatching, evaluateOrThrow, variablesFor } from "./variables.ts";
@@ -36,11 +35,9 @@ export function scenarioOf(spec: LabSpec, code: LabCode): Play {
         ...faults.flatMap((fault) => movesOf(fault, startMillisOf(fault, drawn))),
         ...checkpoints,
       ];
-      const moves =
-        specMoves.length === 0
-          ? codeMoves
-          : [...specMoves, ...codeMoves].toSorted((one, other) => one.atMillis - other.atMillis);
-      return moves.map(toMove);
+      return specMoves.length === 0
+        ? codeMoves
+        : [...specMoves, ...codeMoves].toSorted((one, other) => one.atMillis - other.atMillis);
     },
     lengthMillis: code.durationMillis ?? (() => durationSeconds * SECOND),
     schedules: Object.keys(parameters).length === 0 ? 1 : schedules,
@@ -61,7 +58,7 @@ function startMillisOf({ id = "", atSeconds }: FaultSpec, drawn: Drawn): number 
   return atSeconds * SECOND + (drawn[id] ?? 0);
 }
 
-function faultsAt(atMillis: number, faults: readonly Fault[]): TimedSteps {
+function faultsAt(atMillis: number, faults: readonly Fault[]): Move {
   return { atMillis, steps: [{ faults }] };
 }
 
@@ -74,10 +71,9 @@ function clientOf(spec: ClientSpec): Fault {
   return { kind: "traffic", client: { ...client, exchange, ...optional } };
 }
 
-function movesOf(spec: FaultSpec, atMillis: number): readonly TimedSteps[] {
-  const { id, container, forSeconds } = spec;
+function movesOf(spec: FaultSpec, atMillis: number): readonly Move[] {
+  const { id, steps, container, forSeconds } = spec;
   const move = { atMillis, ...omitUndefined({ told: id }) };
-  const steps = stepsOfFault(spec);
   if (steps !== undefined)
     return [{ ...move, steps: [({ world }) => steps.map((step) => resolveStep(step, { start: world, world }))] }];
   if (container !== undefined) return [{ ...move, steps: [({ world }) => containerFault(world, container)] }];

@@ -1,7 +1,6 @@
 import { type NotSimulated, trace, type TraceLine, type World } from "@workbook/engine";
 import { gapsInLog, omissionsInLog, stepsToReplay, withLog } from "../checks/step-log.ts";
 import { indirectOmissions } from "./questions.ts";
-import { stepsOfMove } from "../model/aliases.ts";
 import type {
   Check,
   Drawn,
@@ -109,7 +108,7 @@ export function runSchedule(context: ScheduleContext, drawn: Drawn): ScheduleRun
     if (judgements.every((judgement) => judgement.kind !== "undecided")) break;
     if (move === undefined) continue;
     madeMoves.push(move);
-    execution = runToEnd(withSteps(execution, stepsOfMove(move)), SHARED_TIMELINE);
+    execution = runToEnd(withSteps(execution, move.steps), SHARED_TIMELINE);
   }
   return {
     drawn,

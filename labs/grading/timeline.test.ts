@@ -35,7 +35,7 @@ test.each([
 });
 
 test("what schedules have in common happens once", () => {
-  const move: Move = { atMillis: 0, faults: () => [{ kind: "outside", name: "database", condition: "down" }] };
+  const move: Move = { atMillis: 0, steps: [{ kind: "outside", name: "database", condition: "down" }] };
   const reached = (from: World): World => {
     const down = moved(advanceCached(from, from.simulation.now + 5000), move);
     return advanceCached(down, down.simulation.now + 5000);

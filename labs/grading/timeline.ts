@@ -1,7 +1,6 @@
 // Caches simulation work across the schedules of a grade. They all fork one world, and are identical until their faults
 // differ. A world is immutable and its future is a pure function of it, so each shared prefix is simulated only once.
 import { type Siblings, siblings, type World } from "@workbook/engine";
-import { stepsOfMove } from "../model/aliases.ts";
 import type { Move } from "../model/lab.ts";
 import { DEFAULT_ENVIRONMENT, type Environment } from "../scenario/environment.ts";
 import { startExecution } from "../scenario/execution.ts";
@@ -69,7 +68,7 @@ export const SHARED_TIMELINE: Environment = {
 
 /** The world after the steps of a move. */
 export function moved(world: World, move: Move): World {
-  return runToEnd(startExecution(world, stepsOfMove(move)), SHARED_TIMELINE).world;
+  return runToEnd(startExecution(world, move.steps), SHARED_TIMELINE).world;
 }
 
 function branch(world: World, events: readonly unknown[], compute: () => World): World {

@@ -1,6 +1,6 @@
 import type { World } from "@workbook/engine";
 import type { ConditionSpec } from "./spec.ts";
-import type { ApiRule, Drawn, Evaluator, Lab, Play, TimedSteps } from "./lab.ts";
+import type { ApiRule, Drawn, Evaluator, Lab, Play, Move } from "./lab.ts";
 import type { Fact } from "./phrase.ts";
 
 /** What a lab's `checks.ts` exports as `code`: the parts of the lab that `lab.yaml` cannot express. */
@@ -18,7 +18,7 @@ export interface LabCode extends Partial<
   /** Ends the wait after the answer before `settleSeconds` are over. */
   readonly isSettled?: Play["isWarm"];
   /** The faults of one schedule, in addition to those of `lab.yaml`. */
-  readonly faults?: (drawn: Drawn, world: World) => readonly TimedSteps[];
+  readonly faults?: (drawn: Drawn, world: World) => readonly Move[];
   /** The length of a schedule, if it depends on the parameters. */
   readonly durationMillis?: Play["lengthMillis"];
 }

@@ -1,4 +1,4 @@
-import type { LineSpan, Fault, MetricsView, Millis, Topology, TraceLine, World, SentRequest } from "@workbook/engine";
+import type { LineSpan, MetricsView, Millis, Topology, TraceLine, World, SentRequest } from "@workbook/engine";
 import type { Step } from "../scenario/step.ts";
 import type { Gauge } from "./gauge.ts";
 import type { LiveMap } from "./live-map.ts";
@@ -184,19 +184,12 @@ export interface Parameter {
 export type Drawn = Readonly<Record<string, number>>;
 
 /** Something that happens to the world at a moment of the schedule. */
-export interface TimedSteps {
+export interface Move {
   readonly atMillis: Millis;
   /** The message key for this event in a failure's story. Without one, the story omits the event. */
   readonly told?: string;
   /** They must take no time, so a command is a `background` step. Without any, the checks are only evaluated. */
   readonly steps: readonly Step[];
-}
-
-/** Timed steps as the package exports them. `faults` and `commands` are the older form of `steps`: see `format/aliases.ts`. */
-export interface Move extends Omit<TimedSteps, "steps"> {
-  readonly steps?: readonly Step[];
-  readonly faults: (world: World) => readonly Fault[];
-  readonly commands?: (world: World) => readonly string[];
 }
 
 /**

@@ -11,6 +11,8 @@ export interface Quiz {
   readonly items: readonly Item[];
   /** By question. */
   readonly runs?: Readonly<Record<string, QuestionRun>>;
+  /** In a teacher's quiz: the runs with the author's own spellings, which are what a lock file hashes. */
+  readonly writtenRuns?: Readonly<Record<string, QuestionRun>>;
   /** By question, the id of the heading under which the book explains it. */
   readonly sections?: Readonly<Record<string, string>>;
 }

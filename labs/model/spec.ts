@@ -1,4 +1,4 @@
-import type { ShopCustomers, Fault, NodeSpec, PolicyPeer, Topology } from "@workbook/engine";
+import type { ShopCustomers, NodeSpec, PolicyPeer, Topology } from "@workbook/engine";
 import type { PermissionLimit } from "./permissions.ts";
 import type { Lab, Play } from "./lab.ts";
 import type { Prediction } from "./prediction.ts";
@@ -97,8 +97,6 @@ export interface FaultSpec {
   readonly jitterSeconds?: number;
   readonly forSeconds?: number;
   readonly steps?: readonly DataStep[];
-  readonly command?: string;
-  readonly inject?: readonly Fault[];
   readonly crashNode?: string;
   readonly container?: { readonly selector: Labels; readonly namespace?: string; readonly change: string };
   readonly outside?: { readonly name: string; readonly condition: "hung" | "down" };
@@ -113,7 +111,7 @@ interface Link {
 
 export interface RunSpec {
   readonly each?: Cases;
-  readonly start?: "opened" | readonly (string | { readonly faults: readonly Fault[] })[];
+  readonly start?: "opened" | readonly DataStep[];
   readonly steps: readonly StepSpec[];
 }
 
@@ -269,7 +267,7 @@ export const SUBJECTS = {
   noApiToken: { fields: [], variables: [] },
 } as const;
 
-export const FAULT_KINDS = ["command", "crashNode", "container", "outside", "cut", "delay"] as const;
+export const FAULT_KINDS = ["crashNode", "container", "outside", "cut", "delay"] as const;
 
 /** The fields that a question of each kind needs, and those that its check may have. */
 export const QUESTION_FIELDS: Readonly<Record<Prediction["kind"], readonly [question: Names, check: Names]>> = {

@@ -79,7 +79,7 @@ function pictureComplaints({
   ];
   return [picture, givenPicture]
     .filter((options) => options !== undefined)
-    .flatMap(({ height: _height, ...options }) =>
+    .flatMap(({ height: _height, facts: _facts, ...options }) =>
       pictureErrors(options, { traffic: clients.map(({ name }) => name) }, [options.view]),
     )
     .map(({ path, message }) => `${path.join(".")}: ${message}`);

@@ -26,7 +26,7 @@ export function coverProblems(lab: Lab, start: World, opening: LabDrawing | unde
   const lost = looksIn(liveDrawing(lab, [start])).filter((look) => opening && !looksIn(opening).includes(look));
   return [
     ...listFacts(start, lab.picture).flatMap(({ id, look, isShownBy }) => {
-      if (id === undefined) return `a deprecated option offers "${look}"`;
+      if (id === undefined) return `the drawing offers "${look}" by default, in place of a fact`;
       if (facts[id]?.lacks === undefined && !isShownBy(sightingOf(start, look, lab)))
         return `"${look}" does not read the source of ${id}`;
       return irrelevant.some(isShownBy) ? `an irrelevant command shows ${id}` : [];

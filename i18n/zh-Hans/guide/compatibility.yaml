@@ -55,11 +55,17 @@ labs-in-format-version-1:
     - 把 `hints`、每个检查项的 `title` 和 `proves`、每个条件的 `expected` 和 `hint`（现名 `next`），以及每个故障的 `says` 移到文本文件中。为故障加上 `id`，为条件加上 `message`。
     - 显式写出旧版的默认值：把 `sleep 45` 作为最后一条准备命令，设置 `settleSeconds: 60`，并用 `policies: enforced` 取代 `networkPolicies`。
 older-fields-of-a-lab:
-  source: 7m2gba
-  linted: 7dl79v
+  source: xe0yu3
+  linted: necuou
   text: |-
     ## 实验的旧字段
 
-    - 旧的写法仍然有效：`<id>` 这样的单层尖括号，以及故障的 `command` 和 `inject`。同一个 `each` 下不要混用单层和双层尖括号。
-    - `picture` 中的 `diagnosis`、`look`、`otherLooks`、`findings`、`isHidden` 和 `hiddenAtFirst` 已弃用。它们只在没有 [`facts`](lab-pictures.md#hide-what-the-learner-must-find) 时生效，效果相当于不带回应语句的事实。
-    - `rehearsals` 也已弃用，因为条件不成立时，`requests` 现在会自动画出其 `after` 的效果。
+    读取实验时会转换这些写法，所以你不必修改实验，锁文件中的记录也仍然有效。新实验请使用现在的写法。
+
+    | 旧写法 | 现在的写法 |
+    | --- | --- |
+    | 单层尖括号，例如 `<id>` 和 `<podOf/web>` | 双层尖括号。不要在同一个 `each` 下混用两者。 |
+    | 故障的 `command` 或 `inject` | `steps`，配合 `background` 或 `faults` |
+    | 图的 `diagnosis`、`look`、`isHidden` 或 `hiddenAtFirst` | 不带回应的 [`facts`](lab-pictures.md#hide-what-the-learner-must-find)，除非它已经有 `facts`。`packets` 保留 `diagnosis`。 |
+    | 试验的 `findings` 和 `otherLooks` | `findings` 中的命令成为它的 `why`。只有它的“？”给出的命令或第三条提示才能揭开它。 |
+    | 图的 `rehearsals` 或 `thenAfter` | 被忽略。`requests` 会自行画出失败条件的 `after` 所产生的效果。 |

@@ -301,7 +301,7 @@ rule-without-effect:
         gate: RBAC,
         trials: [{ request: kubectl get <<resource>> --as=<<user>> }],
         height: 160,
-        diagnosis: true,
+        facts: { role: { source: rbac, value: reader, look: kubectl get rolebindings, hides: [trial] } },
       }
     picture: { view: trials, gate: RBAC, trials: [{ request: kubectl get <<resource>> --as=<<user>> }], height: 160 }
   limits:

@@ -5,7 +5,7 @@ import { type TraceLine, trafficOf } from "@workbook/engine";
 import { ruleFailure } from "../../checks/objects.ts";
 import { killsIn, podNamesOf } from "../../checks/pod-lines.ts";
 import { atTheEnd } from "../../checks/temporal.ts";
-import type { Evaluator, Evidence, TimedSteps } from "../../model/lab.ts";
+import type { Evaluator, Evidence, Move } from "../../model/lab.ts";
 
 /**
  * A span of the test run, in seconds from its start. A level also gives its phases to its picture, as `limits.goals`,
@@ -25,7 +25,7 @@ const CUSTOMERS = {
   timeoutMillis: 5000,
 } as const;
 
-export function startTrafficAt(seconds: number): TimedSteps {
+export function startTrafficAt(seconds: number): Move {
   return { atMillis: seconds * 1000, steps: [{ kind: "traffic", client: CUSTOMERS }] };
 }
 
@@ -33,12 +33,12 @@ export function startTrafficAt(seconds: number): TimedSteps {
  * Changes how the server in the Pod `shop` behaves: `hang` freezes it, `break` makes it return errors, `close` closes
  * its port, `slow MILLIS` delays its responses, `start MILLIS` sets how long it takes to start, and `heal` cures it.
  */
-export function disturbAt(seconds: number, change: string): TimedSteps {
+export function disturbAt(seconds: number, change: string): Move {
   return { atMillis: seconds * 1000, steps: [{ kind: "container", namespace: "default", pod: "shop", change }] };
 }
 
 /** Like `disturbAt`, for the first `count` Pods of the Deployment `shop`. */
-export function disturbReplicasAt(seconds: number, change: string, count = 1): TimedSteps {
+export function disturbReplicasAt(seconds: number, change: string, count = 1): Move {
   return {
     atMillis: seconds * 1000,
     steps: [
@@ -51,7 +51,7 @@ export function disturbReplicasAt(seconds: number, change: string, count = 1): T
 }
 
 /** Repeats the fault every second, so that a restart does not cure it. */
-export function disturbFrom(seconds: number, untilSeconds: number, change: string): readonly TimedSteps[] {
+export function disturbFrom(seconds: number, untilSeconds: number, change: string): readonly Move[] {
   return eachSecondOf({ fromSeconds: seconds, toSeconds: untilSeconds }).map((at) => disturbAt(at, change));
 }
 

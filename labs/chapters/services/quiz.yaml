@@ -354,7 +354,7 @@ refused-connection:
         view: requests,
         apps: [{ name: <<app>> }],
         requests: [{ to: <<app>>, command: "kubectl exec client -- wget -qO- -T 2 http://<<app>>" }],
-        diagnosis: true,
+        facts: { pod: { source: pods, value: Port, look: kubectl describe pods, hides: [labels, sockets, policy] } },
       }
     picture:
       {

@@ -49,19 +49,9 @@ export interface PictureTrial extends Partial<Ends> {
   readonly portName?: string;
   /** A command whose output explains a failed check in which this trial goes wrong. */
   readonly why?: string;
-  readonly look?: string;
-  /** A pattern for further commands that uncover it. */
-  readonly otherLooks?: string;
-  /** The output of each `command` explains the trial, once the learner has seen an output that matches `shows`. */
-  readonly findings?: readonly { readonly command: string; readonly shows: string }[];
 }
 
 const TRIAL_CONDITIONS = ["connection", "ping", "policies", "permissions", "serves"];
-
-const finding = mapping("A fact that explains why the trial goes wrong.", ["command", "shows"], {
-  command: text("A command that prints it in one line, or nothing once it is repaired."),
-  shows: text(`It is drawn once the learner has seen an output that matches this. ${PATTERN}`),
-});
 
 const trial = mapping("Something to try on a copy of the cluster.", [], {
   ...Object.fromEntries(Object.entries(fieldsOf(condition)).filter(([field]) => TRIAL_CONDITIONS.includes(field))),
@@ -76,9 +66,6 @@ const trial = mapping("Something to try on a copy of the cluster.", [], {
   label: text("What is sent, such as a path or an image. It is not translated."),
   gate: text("What must let it through or stop it. It is not translated."),
   portName: text("With connection: the name of the port on the destination Pod."),
-  look: text("Deprecated: use facts. The command that its question mark offers."),
-  otherLooks: text(`Deprecated: use facts. Further commands that uncover it. ${PATTERN}`),
-  findings: list("Deprecated: use facts. What the learner can find out about it.", finding),
   why: text("A command whose output explains a failed check in which this trial goes wrong."),
 });
 
@@ -89,9 +76,5 @@ export const TRIAL_FIELDS: Readonly<Record<keyof TrialOptions, Schema>> = {
 };
 
 export function trialErrors({ trials = [] }: TrialOptions): readonly LabFieldError[] {
-  return trials.flatMap(({ matches, otherLooks, findings = [] }, index) => [
-    ...patternErrors(["trials", index, "matches"], matches),
-    ...patternErrors(["trials", index, "otherLooks"], otherLooks),
-    ...findings.flatMap(({ shows }, at) => patternErrors(["trials", index, "findings", at, "shows"], shows)),
-  ]);
+  return trials.flatMap(({ matches }, index) => patternErrors(["trials", index, "matches"], matches));
 }

@@ -3,16 +3,16 @@ import type { Schema } from "./json-schema.ts";
 import { ANY, byName, choice, either, flag, integer, labels, list, mapping, matching, name } from "./schema-parts.ts";
 import { number, text, texts } from "./schema-parts.ts";
 import { shopLimits } from "./schema-shop.ts";
-import * as v1 from "./schema-v1.ts";
+import * as base from "./schema-base.ts";
 
-/** The fields of a version 1 mapping that version 2 has too. */
+/** The fields of a mapping, without the dropped ones. */
 export function fieldsOf({ properties = {} }: Schema, ...dropped: readonly string[]): Record<string, Schema> {
   return Object.fromEntries(Object.entries(properties).filter(([field]) => !dropped.includes(field)));
 }
 
 export const MESSAGE: Schema = matching("The id of a message in text/en.yaml.", "^\\S+$", "replicas/ready");
 export const PATTERN = "A JavaScript regular expression, which may begin with flags such as (?m).";
-export const commandList = (description: string): Schema => list(description, v1.COMMAND);
+export const commandList = (description: string): Schema => list(description, base.COMMAND);
 
 const scalar = [{ type: "string" }, { type: "number" }] as const;
 const caseValues = [...scalar, list("Items that replace a list item which is only the placeholder.", ANY)];
@@ -54,7 +54,7 @@ const QUANTITY = "^\\d+(\\.\\d+)?([mkMGT]|[KMGT]i)?$";
 const PORT = integer("A TCP port.", 1, 65_535);
 
 export const condition: Schema = mapping("One thing to look at.", [], {
-  ...fieldsOf(v1.condition, "expected", "hint"),
+  ...fieldsOf(base.condition),
   each,
   message: { ...MESSAGE, description: "The message for a failure. Defaults to the check's id." },
   field: text("With object: a path such as spec.containers.*.image. Every value there must pass the test."),

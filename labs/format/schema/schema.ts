@@ -6,7 +6,7 @@ import { commandList, condition, each, fieldsOf, MESSAGE, PATTERN } from "./sche
 import { ANY, byName, choice, either, exactlyOne, flag, labels, list, mapping, name, number } from "./schema-parts.ts";
 import { oneOrMore, text, texts, integer } from "./schema-parts.ts";
 import { customers, yearLimits } from "./schema-shop.ts";
-import * as v1 from "./schema-v1.ts";
+import * as base from "./schema-base.ts";
 import { FAULT_KINDS, SUBJECTS } from "../../model/spec.ts";
 import { level, levelWords } from "./schema-level.ts";
 
@@ -25,7 +25,7 @@ const MACHINES = integer("A number of machines.", 0, 20);
 const longSeconds = (description: string): Schema => ({ ...number(description), maximum: 7200 });
 
 const nodeFields = {
-  ...fieldsOf(v1.node),
+  ...fieldsOf(base.node),
   ...engineFields(`podsMax cpuReservedMilli memoryReservedBytes images isOffline cgroupVersion ip podCidr
     runtimeHandlers joins cni kubelet proxy manifests`),
   version: choice("The version of the node's Kubernetes packages. Defaults to the cluster's.", releases()),
@@ -36,7 +36,7 @@ const nodeFields = {
 };
 
 export const CLUSTER: Schema = mapping("The simulated cluster.", [], {
-  ...fieldsOf(v1.cluster, "networkPolicies"),
+  ...fieldsOf(base.cluster),
   kubeadm: either(
     "Adds a control plane node.",
     flag("With the Pods that kubeadm runs in kube-system."),
@@ -137,7 +137,7 @@ export const STEPS: Schema = list(
   "Its steps. <<pod/NAME>>, <<service/NAME>> and <<node/NAME>> become addresses. <<podOf/APP>> and <<nodeOf/APP>> become the names of a Pod and its node at the start.",
   either(
     "A command or another step.",
-    v1.COMMAND,
+    base.COMMAND,
     exactlyOne(
       ["observe", "command", "show", "waitMillis", "apply", "until", "play", "remark", ...INSTANT_STEPS],
       step,
@@ -153,7 +153,7 @@ const run = mapping("An experiment, which the learner can watch.", ["steps"], {
     choice("Before they are applied.", ["opened"]),
     list(
       "After these steps, which are not shown.",
-      either("A step.", v1.COMMAND, mapping("Faults.", ["faults"], { faults: FAULTS })),
+      either("A step.", base.COMMAND, mapping("Faults.", ["faults"], { faults: FAULTS })),
     ),
   ),
   steps: STEPS,
@@ -167,7 +167,7 @@ const tolerance = either(
 const pair: Schema = { ...list("Two steps.", text("A step."), 2), maxItems: 2 };
 
 const check = mapping("A graded requirement.", ["id"], {
-  ...fieldsOf(v1.check, "title", "proves"),
+  ...fieldsOf(base.check),
   conditions: list("The first one that fails is reported.", exactlyOne(Object.keys(SUBJECTS), condition), 1),
   day: name("In a stage: the bad day on which it is checked. Defaults to the one at the top level."),
   about: text("With conditions: the object that a failure points to, such as pod/web."),
@@ -237,6 +237,9 @@ export const VIEWS: Schema = list(
   1,
 );
 
+/** The parser accepts these, and `upgrade/spellings.ts` converts them. */
+const OLDER_FAULT_FIELDS = { command: base.COMMAND, inject: FAULTS };
+
 const dayFields: Record<string, Schema> = {
   durationSeconds: longSeconds("The length of the run, at whose end the checks are evaluated. Defaults to 0."),
   schedules: integer("With jitterSeconds or parameters: how many runs a grade has. Defaults to 5.", 1, 1000),
@@ -246,7 +249,7 @@ const dayFields: Record<string, Schema> = {
   faults: list(
     "Faults.",
     exactlyOne(
-      [...FAULT_KINDS, "inject", "steps"],
+      [...FAULT_KINDS, "steps", ...Object.keys(OLDER_FAULT_FIELDS)],
       mapping("Something that happens during the run.", ["atSeconds"], {
         id: name("The key of its sentence under story in text/en.yaml. Without it, the story leaves the fault out."),
         steps: list(
@@ -254,8 +257,8 @@ const dayFields: Record<string, Schema> = {
           exactlyOne(INSTANT_STEPS, mapping("A step that takes no time.", [], instantFields)),
           1,
         ),
-        inject: FAULTS,
-        ...fieldsOf(v1.fault, "says"),
+        ...fieldsOf(base.fault),
+        ...OLDER_FAULT_FIELDS,
       }),
     ),
   ),
@@ -263,7 +266,7 @@ const dayFields: Record<string, Schema> = {
 
 /** The schema of `lab.yaml`. A test publishes it in static/schema. */
 export const LAB_SCHEMA_V2: Schema = mapping("A kube-workbook lab.", ["schema", "answer", "checks"], {
-  ...fieldsOf(v1.LAB_SCHEMA, "hints"),
+  ...fieldsOf(base.lab),
   schema: choice("The version of this format.", ["workbook.lab/v2"]),
   answer: choice("What the learner hands in beside predictions.", ["files", "commands", "predictions"]),
   kind: choice("The label on the lab's card.", [
@@ -285,7 +288,7 @@ export const LAB_SCHEMA_V2: Schema = mapping("A kube-workbook lab.", ["schema", 
   retires: texts("The checks of earlier stages that no longer count."),
   days: byName(
     "In a stage: further bad days, by id.",
-    mapping("A test run.", [], { traffic: v1.LAB_SCHEMA.properties?.["traffic"] ?? ANY, customers, ...dayFields }),
+    mapping("A test run.", [], { traffic: base.lab.properties?.["traffic"] ?? ANY, customers, ...dayFields }),
   ),
   year: yearLimits,
   claims: texts("The claims of the source notes that the lab covers."),

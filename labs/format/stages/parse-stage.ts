@@ -1,30 +1,33 @@
 // Reads the files of a stage, together with those of the stages before it.
 import { isBelow, SAVED } from "../../model/project.ts";
 import { inherit, type Inherited, inheritText } from "./inherit.ts";
-import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "../schema/schema.ts";
+import { TEXT_SCHEMA } from "../schema/schema.ts";
 import { type LabFieldError, type LabProblem, type LabSource, TEXT_FILE } from "../source.ts";
 import type { LabSpec } from "../../model/spec.ts";
 import { daysToPlay } from "./stage-definition.ts";
 import { type LabText, messageIdsOf, validateLabText } from "../text.ts";
 import { labFormatText } from "../text/catalog.ts";
+import { type Definition, readDefinition } from "../upgrade/upgrade.ts";
 import { validateStage } from "../validation/validate-stage.ts";
-import { errorIf, type Parsed, parseFile, problemOf } from "../yaml-file.ts";
+import { errorIf, type Parsed, parseFile } from "../yaml-file.ts";
 
 export interface ParsedStage extends Inherited {
   readonly own: LabSpec;
   readonly text: LabText;
+  /** The same with the authors' own spellings, which are what a lock file hashes. */
+  readonly written: Inherited;
 }
 
-/** `own` fits the schema. Each earlier stage is validated when it is parsed itself, and so not again here. */
-export function parseStage(source: LabSource, own: LabSpec, hasCode: boolean): Parsed<ParsedStage> {
-  const definition = { file: "lab.yaml", text: source.definition };
+/** Each earlier stage is validated when it is parsed itself, and so not again here. */
+export function parseStage(source: LabSource, definition: Definition, hasCode: boolean): Parsed<ParsedStage> {
+  const { spec: own, locate } = definition;
   const previous = source.previous && readStage(source.previous);
   if (previous !== undefined && "problem" in previous) return previous;
   if (previous === undefined && own.continues !== undefined)
-    return { problem: problemOf(definition, { path: ["continues"], message: labFormatText.needsPrevious() }) };
-  const inherited = inherit(source, own, previous);
+    return { problem: locate({ path: ["continues"], message: labFormatText.needsPrevious() }) };
+  const inherited = inheritDefinition(source, definition, previous);
   const [error] = validateStage({ ...inherited, source, own, previous, hasCode });
-  if (error !== undefined) return { problem: problemOf(definition, error) };
+  if (error !== undefined) return { problem: locate(error) };
   const problem = problemInStart(source, inherited, previous);
   if (problem !== undefined) return { problem };
   const text = readText(source, (value) => validateText({ ...inherited, own, text: value }, previous));
@@ -35,12 +38,20 @@ export function parseStage(source: LabSource, own: LabSpec, hasCode: boolean): P
 function readStage(source: LabSource): Parsed<ParsedStage> {
   const previous = source.previous && readStage(source.previous);
   if (previous !== undefined && "problem" in previous) return previous;
-  const own = parseFile<LabSpec>({ file: "lab.yaml", text: source.definition }, LAB_SCHEMA_V2);
+  const own = readDefinition(source);
   if ("problem" in own) return own;
   const text = readText(source, () => []);
   if ("problem" in text) return text;
-  const inherited = inherit(source, own.value, previous);
-  return { ...inherited, own: own.value, text: inheritText(text.value, previous?.text, inherited.spec) };
+  const inherited = inheritDefinition(source, own, previous);
+  return { ...inherited, own: own.spec, text: inheritText(text.value, previous?.text, inherited.spec) };
+}
+
+function inheritDefinition(
+  source: LabSource,
+  { spec, written }: Definition,
+  previous?: ParsedStage,
+): Omit<ParsedStage, "own" | "text"> {
+  return { ...inherit(source, spec, previous), written: inherit(source, written, previous?.written) };
 }
 
 function readText(

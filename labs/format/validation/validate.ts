@@ -1,5 +1,4 @@
 import { celProblem } from "@workbook/engine";
-import { stepsOfFault } from "../../model/aliases.ts";
 import { clientNamesOf, isList, resourceNamed, topologyOf } from "../cluster.ts";
 import { forEachCase } from "../each.ts";
 import { validateSchema } from "../schema/json-schema.ts";
@@ -198,7 +197,7 @@ function validateFault(spec: LabSpec, fault: FaultSpec, path: YamlFieldPath): re
     ...nodesOf(spec).flatMap((node) => COMPONENTS.node.map((name) => `${node}/${name}`)),
   ];
   const servers = (spec.cluster?.outside ?? []).map(({ name }) => name);
-  const isPermanent = (stepsOfFault(fault) ?? fault.container) !== undefined;
+  const isPermanent = (fault.steps ?? fault.container) !== undefined;
   return [
     ...(fault.steps ?? []).flatMap((step, index) => validateStep(step, [...path, "steps", index])),
     ...requireOneOf([...path, "crashNode"], fault.crashNode, nodesOf(spec)),

@@ -1,5 +1,4 @@
 import type { World } from "@workbook/engine";
-import { stepsOfMove } from "../../model/aliases.ts";
 import type { Lab } from "../../model/lab.ts";
 import type { Run } from "../../model/run.ts";
 import { DEFAULT_ENVIRONMENT, type Environment } from "../../scenario/environment.ts";
@@ -52,7 +51,7 @@ function simplestScheduleSteps(lab: Lab, world: World): readonly Step[] {
   const moves = lab.play.moves(drawn, world).filter(({ atMillis }) => atMillis <= length);
   const steps = moves.flatMap((move, index) => [
     { waitMillis: move.atMillis - (moves[index - 1]?.atMillis ?? 0) },
-    ...stepsOfMove(move),
+    ...move.steps,
   ]);
   return [...steps, { waitMillis: length - (moves.at(-1)?.atMillis ?? 0) }];
 }

@@ -10,7 +10,7 @@ import {
   type World,
 } from "@workbook/engine";
 import type { ReplayPicture } from "../../model/lab-view.ts";
-import type { Drawn, Evidence, Judgement, Parameter, TimedSteps } from "../../model/lab.ts";
+import type { Drawn, Evidence, Judgement, Parameter, Move } from "../../model/lab.ts";
 import type { Values } from "../../model/phrase.ts";
 import { hookOf } from "./hooks.ts";
 import { nodeNamesOf, podCountOf } from "./placement.ts";
@@ -26,7 +26,7 @@ export interface DrillEvent {
   readonly parameters: Readonly<Record<string, Parameter>>;
   readonly picture: Omit<ReplayPicture, "for">;
   /** They count from the start of the event. */
-  readonly moves: (subject: Subject, drawn: Drawn, before: World) => readonly TimedSteps[];
+  readonly moves: (subject: Subject, drawn: Drawn, before: World) => readonly Move[];
   readonly limitMillis: (subject: Subject) => number;
   /** A failure's reason is the id of its sentence. A pass has that id as the fact `observed`. */
   readonly judge: (subject: Subject, evidence: Evidence) => Judgement;
@@ -246,7 +246,7 @@ export function releasedReplicas(subject: Subject): number {
   return updateStrategy?.type === "OnDelete" ? 0 : subject.replicas - (limitsOf(subject).partition ?? 0);
 }
 
-function release({ workload: { object }, targets }: Subject, tag: "new" | "broken" | "slow"): TimedSteps {
+function release({ workload: { object }, targets }: Subject, tag: "new" | "broken" | "slow"): Move {
   const changed = new Set((tag === "broken" ? targets.slice(0, 1) : targets).map(({ container }) => container));
   const images = [...changed].map((container) => `${container.name}=${imageOf(container, tag)}`).join(" ");
   const line = `kubectl set image ${object.kind.toLowerCase()}/${object.metadata.name} ${images}`;
@@ -279,10 +279,10 @@ function judgeBadRelease(subject: Subject, { world, isOver }: Evidence): Judgeme
 const SCHEDULER = "control-plane/kube-scheduler";
 
 /** A paused scheduler stands for the time that a real cluster needs to provide a node and pull the image. */
-function drainMoves(subject: Subject, drawn: Drawn): readonly TimedSteps[] {
+function drainMoves(subject: Subject, drawn: Drawn): readonly Move[] {
   const drain = "kubectl drain $node --ignore-daemonsets && kubectl uncordon $node";
   const line = `for node in ${nodeNamesOf(subject).join(" ")}; do ${drain} || exit 1; done`;
-  const start: TimedSteps = { atMillis: 0, told: "drain", steps: [{ background: line }] };
+  const start: Move = { atMillis: 0, told: "drain", steps: [{ background: line }] };
   const waitMillis = (drawn["waitSeconds"] ?? 0) * SECOND;
   if (waitMillis === 0) return [start];
   return [
@@ -328,9 +328,9 @@ function waitsForNode({ workload }: Subject): boolean {
   return workload.object.kind !== "Deployment";
 }
 
-function nodeLossMoves(subject: Subject, _: Drawn, before: World): readonly TimedSteps[] {
+function nodeLossMoves(subject: Subject, _: Drawn, before: World): readonly Move[] {
   const host = busiestNode(before);
-  const loss: TimedSteps = { atMillis: 0, told: "power-lost", steps: [{ kind: "crash-host", host }] };
+  const loss: Move = { atMillis: 0, told: "power-lost", steps: [{ kind: "crash-host", host }] };
   if (!waitsForNode(subject)) return [loss];
   return [loss, { atMillis: POWER_RETURNS_MILLIS, told: "power-returns", steps: [{ kind: "boot-host", host }] }];
 }

@@ -1,7 +1,6 @@
 // A drill is a lab made in memory: the reduced manifests are its answer, and the event is its scenario.
 import { podActivities, printYaml, type Topology, type World } from "@workbook/engine";
-import { toMove } from "../../model/aliases.ts";
-import type { Lab, TimedSteps } from "../../model/lab.ts";
+import type { Lab, Move } from "../../model/lab.ts";
 import {
   CLIENTS_MILLIS,
   EVENTS,
@@ -52,15 +51,15 @@ export function drillLab(subject: Subject, id: DrillId): Lab {
       idle: [],
       parameters: event.parameters,
       moves: (drawn, before) => {
-        const start: TimedSteps = {
+        const start: Move = {
           atMillis: CLIENTS_MILLIS,
           steps: [{ faults: trafficFaults(subject, drawn, before) }],
         };
-        const delay = (move: TimedSteps): TimedSteps => ({
+        const delay = (move: Move): Move => ({
           ...move,
           atMillis: move.atMillis + (drawn["eventMillis"] ?? 0),
         });
-        return [start, ...event.moves(subject, drawn, before).map(delay)].map(toMove);
+        return [start, ...event.moves(subject, drawn, before).map(delay)];
       },
       lengthMillis: (drawn) => (drawn["eventMillis"] ?? 0) + event.limitMillis(subject),
       schedules: event.schedules,

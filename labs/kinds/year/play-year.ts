@@ -1,6 +1,5 @@
 // Plays a project's year with one set of files.
 import { advance, type Fault, open, type World } from "@workbook/engine";
-import { stepsOfMove } from "../../model/aliases.ts";
 import { drawParameters } from "../../grading/draw.ts";
 import { EVENTS_MAX, startOf } from "../../grading/grade.ts";
 import { stage } from "../../grading/stage.ts";
@@ -145,7 +144,7 @@ function withPrefix(fault: Fault, prefix: string): Fault {
 /** A fault that names the address of something that the files do not have finds nothing to harm. */
 function afterMove(world: World, move: Move, environment: Environment): World {
   try {
-    return runToEnd(startExecution(world, stepsOfMove(move)), environment).world;
+    return runToEnd(startExecution(world, move.steps), environment).world;
   } catch (error) {
     if (error instanceof RangeError && error.message.endsWith("has no address")) return world;
     throw error;

@@ -5,7 +5,7 @@ import { hashOf, isProduced, type Item, type Quiz } from "@workbook/labs";
 export function quizHash(quiz: Quiz, hashOfItem: (item: Item) => string = hashOf): string {
   // The key of a typed question is its run, without the parts that affect no verdict.
   const runs = quiz.items.filter(isProduced).map(({ id }) => {
-    const run = quiz.runs?.[id];
+    const run = (quiz.writtenRuns ?? quiz.runs)?.[id];
     return JSON.stringify({
       ...run,
       picture: undefined,

@@ -1,6 +1,6 @@
 // Models a mail queue that two mailings fill and the workers drain.
 import { type Fault, objectAt, type World } from "@workbook/engine";
-import type { Drawn, TimedSteps } from "../../../model/lab.ts";
+import type { Drawn, Move } from "../../../model/lab.ts";
 
 /** The interval at which the queue length is updated and published to the metrics adapter. */
 const STEP_SECONDS = 15;
@@ -16,9 +16,9 @@ export function mailingTimes({ gapSeconds = 60 }: Drawn): { readonly second: num
   return { second, end: second + MAILING_SECONDS };
 }
 
-export function queueUpdates(drawn: Drawn): readonly TimedSteps[] {
+export function queueUpdates(drawn: Drawn): readonly Move[] {
   const { second } = mailingTimes(drawn);
-  return Array.from({ length: SCENARIO_SECONDS / STEP_SECONDS }, (_, index): TimedSteps => {
+  return Array.from({ length: SCENARIO_SECONDS / STEP_SECONDS }, (_, index): Move => {
     const at = index * STEP_SECONDS;
     const isMailing = [FIRST_MAILING_AT_SECONDS, second].some((from) => at >= from && at < from + MAILING_SECONDS);
     const arriving = isMailing ? (drawn["mails"] ?? 0) : 0;

@@ -7,7 +7,7 @@ import { maxDetectionSeconds, probesOf } from "../../../checks/probe-settings.ts
 import { memoizeByWorld } from "../../../checks/network/pings.ts";
 import { advance } from "../../../checks/unrecorded.ts";
 import { sameApps } from "../../../checks/same-app.ts";
-import type { Diagnosis, Drawn, Evaluator, Evidence, Failure, Judgement, TimedSteps } from "../../../model/lab.ts";
+import type { Diagnosis, Drawn, Evaluator, Evidence, Failure, Judgement, Move } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run } from "../../../model/run.ts";
 import { onApi } from "./on-api.ts";
@@ -84,9 +84,9 @@ function faultAt(drawn: Drawn, app: App): number {
 }
 
 /** Schedules each app's fault. Before that, `web` is briefly slow, which must not cause a restart. */
-function scheduleFaults(drawn: Drawn): readonly TimedSteps[] {
+function scheduleFaults(drawn: Drawn): readonly Move[] {
   const slowAt = (drawn["slowSeconds"] ?? 0) * 1000;
-  const appFaults = APPS.map((app): TimedSteps => {
+  const appFaults = APPS.map((app): Move => {
     const [change, told] = FAULTS[app][drawn[`${app}Fault`] ?? 0] ?? ["hang", ""];
     return {
       atMillis: faultAt(drawn, app),
@@ -94,7 +94,7 @@ function scheduleFaults(drawn: Drawn): readonly TimedSteps[] {
       steps: [({ world }) => [{ faults: containerFaults(world, app, change) }]],
     };
   });
-  const slow: readonly TimedSteps[] = [
+  const slow: readonly Move[] = [
     {
       atMillis: slowAt,
       told: "web-slow",

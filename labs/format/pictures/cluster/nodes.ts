@@ -1,7 +1,6 @@
 import { choice, flag, integer, mapping, name, text, texts } from "../../schema/schema-parts.ts";
 import { requireOneOf } from "../../yaml-file.ts";
 import type { PictureFormat } from "../format.ts";
-import { REHEARSALS, type Rehearsals } from "../rehearsals.ts";
 import { few, names } from "./fields.ts";
 
 interface PlacedApp {
@@ -13,7 +12,6 @@ interface PlacedApp {
   readonly dedicated?: readonly string[];
   readonly staysUp?: boolean;
   readonly maxUnavailable?: number;
-  readonly diagnosis?: boolean;
 }
 
 interface LocalCall {
@@ -21,7 +19,7 @@ interface LocalCall {
   readonly command: string;
 }
 
-export interface NodesOptions extends Rehearsals {
+export interface NodesOptions {
   readonly apps: readonly PlacedApp[];
   readonly drained?: string;
   readonly rebooted?: string;
@@ -33,7 +31,6 @@ export interface NodesOptions extends Rehearsals {
   readonly traffic?: string;
   readonly service?: string;
   readonly localCalls?: readonly LocalCall[];
-  readonly diagnosis?: boolean;
 }
 
 const app = mapping("A workload or a single Pod.", ["name"], {
@@ -45,9 +42,6 @@ const app = mapping("A workload or a single Pod.", ["name"], {
   dedicated: names("It must run only on these nodes, and nothing else may."),
   staysUp: flag("It must have a running Pod at all times."),
   maxUnavailable: integer("How many of its Pods a disruption budget must let go at once.", 0, 12),
-  diagnosis: flag(
-    "Deprecated: use facts. The learner must find out where it runs, so its first Pods are left out until a command has shown them.",
-  ),
 });
 
 const call = mapping("A call whose response must come from the caller's own node.", ["from", "command"], {
@@ -70,10 +64,6 @@ export const nodesFormat: PictureFormat<NodesOptions> = {
     traffic: name("The client under traffic whose requests must succeed in the end."),
     service: name("The Service that the calls go to."),
     localCalls: few("Calls between Pods.", call, 4),
-    diagnosis: flag(
-      "Deprecated: use facts. The learner must find the nodes' taints, so each is covered until it is seen or tolerated.",
-    ),
-    rehearsals: REHEARSALS,
   },
   validate: ({ traffic }, lab) => requireOneOf(["traffic"], traffic, lab.traffic),
 };

@@ -1,7 +1,6 @@
 // The drawings of requests, use and limits.
 import { choice, flag, integer, mapping, name } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
-import { REHEARSALS, type Rehearsals } from "../rehearsals.ts";
 import { few } from "./fields.ts";
 
 interface FittedApp {
@@ -9,10 +8,9 @@ interface FittedApp {
   readonly ready: number;
 }
 
-export interface CapacityOptions extends Rehearsals {
+export interface CapacityOptions {
   readonly apps: readonly FittedApp[];
   readonly resources: readonly ("cpu" | "memory")[];
-  readonly diagnosis?: boolean;
   readonly honest?: boolean;
   readonly priorities?: boolean;
 }
@@ -28,12 +26,8 @@ export const capacityFormat: PictureFormat<CapacityOptions> = {
   fields: {
     apps: few("The applications.", fittedApp, 3),
     resources: few("The resources to draw.", choice("A resource.", ["cpu", "memory"]), 2),
-    diagnosis: flag(
-      "Deprecated: use facts. The learner must find out why a Pod waits, so the nodes' requests are covered until then.",
-    ),
     honest: flag("Each Pod must request these resources, and at least the memory that it uses."),
     priorities: flag("Shows the priorities before a check too."),
-    rehearsals: REHEARSALS,
   },
 };
 

@@ -27,10 +27,8 @@ export interface PartOptions {
   readonly kind: (typeof PART_KINDS)[number];
   readonly name?: string;
   readonly command?: string;
-  readonly look?: string;
   readonly wanted?: string;
   readonly matches?: string;
-  readonly diagnosis?: boolean;
 }
 
 /** A workload or a single Pod. */
@@ -41,7 +39,6 @@ export interface AppOptions {
   readonly image?: string;
   readonly labels?: Readonly<Record<string, string>>;
   readonly absent?: boolean;
-  readonly diagnosis?: boolean;
   readonly parts?: readonly PartOptions[];
 }
 
@@ -57,10 +54,8 @@ const part = mapping("A setting, or something that the application needs or prod
   kind: choice("Its icon.", PART_KINDS),
   name: text("Its name, which is not translated. Defaults to a word for its kind."),
   command: text("A command that prints its value. A page without one is requested from the first Pod."),
-  look: text("Deprecated: use facts. The command that its question mark offers."),
   wanted: text("The value that the task asks for."),
   matches: text(`What the value must match, if it need not equal wanted. ${PATTERN}`),
-  diagnosis: flag("Deprecated: use facts. While it is wrong, it is left out until a command has shown it."),
 });
 
 export const PARTS: Schema = { ...list("What belongs to it.", part), maxItems: PARTS_MAX };
@@ -72,13 +67,10 @@ const app = mapping("A workload or a single Pod, whose Pods must be ready.", ["n
   image: text("The image that its Pods must run."),
   labels: labels("The labels that its Pods must have."),
   absent: flag("It must not exist."),
-  diagnosis: flag("Deprecated: use facts. The drawing apps leaves it out until a command has shown it."),
   parts: PARTS,
 });
 
 export const APP_LIST: Schema = { ...list("The applications.", app, 1), maxItems: APPS_MAX };
-
-export const DIAGNOSIS: Schema = flag("Deprecated: use facts. Each detail is covered until a command has shown it.");
 
 export const TRAFFIC_FIELDS: Readonly<Record<keyof TrafficOptions, Schema>> = {
   traffic: name("The client under traffic whose requests are drawn over time."),

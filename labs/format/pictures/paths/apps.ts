@@ -1,7 +1,7 @@
 import { commandList, PATTERN } from "../../schema/schema-condition.ts";
 import { flag, mapping, text } from "../../schema/schema-parts.ts";
 import { patternErrors, type PictureFormat } from "../format.ts";
-import { APP_LIST, appListErrors, type AppOptions, DIAGNOSIS } from "./app.ts";
+import { APP_LIST, appListErrors, type AppOptions } from "./app.ts";
 
 export interface AppsOptions {
   readonly apps: readonly AppOptions[];
@@ -14,7 +14,6 @@ export interface AppsOptions {
   readonly staysUp?: boolean;
   readonly owners?: boolean;
   readonly after?: readonly string[];
-  readonly diagnosis?: boolean;
 }
 
 export const appsFormat: PictureFormat<AppsOptions> = {
@@ -31,7 +30,6 @@ export const appsFormat: PictureFormat<AppsOptions> = {
     staysUp: flag("The first application must have a running Pod at all times."),
     owners: flag("Adds whether Flux, Helm or an HPA manages each application, covered until a command has shown it."),
     after: commandList("Commands that a check runs on its copy of the cluster before it is drawn."),
-    diagnosis: DIAGNOSIS,
   },
   validate: ({ apps, call }) => [...appListErrors(apps), ...patternErrors(["call", "matches"], call?.matches)],
 };

@@ -1,6 +1,6 @@
 import { mapping, name } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
-import { DIAGNOSIS, partErrors, type PartOptions, PARTS } from "./app.ts";
+import { partErrors, type PartOptions, PARTS } from "./app.ts";
 import { TRAFFIC_FIELDS, trafficErrors, type TrafficOptions } from "./app.ts";
 
 export interface OverloadOptions extends TrafficOptions {
@@ -11,7 +11,6 @@ export interface OverloadOptions extends TrafficOptions {
   };
   readonly optional?: string;
   readonly parts?: readonly PartOptions[];
-  readonly diagnosis?: boolean;
 }
 
 export const overloadFormat: PictureFormat<OverloadOptions> = {
@@ -25,7 +24,6 @@ export const overloadFormat: PictureFormat<OverloadOptions> = {
     }),
     optional: name("Another application that it calls, and that may be down."),
     parts: PARTS,
-    diagnosis: DIAGNOSIS,
     ...TRAFFIC_FIELDS,
   },
   validate: (options, lab) => [...partErrors(["parts"], options.parts), ...trafficErrors(options, lab)],

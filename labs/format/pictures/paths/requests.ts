@@ -4,8 +4,7 @@ import type { LabFieldError } from "../../source.ts";
 import { labFormatText } from "../../text/catalog.ts";
 import { errorIf, requireOneOf } from "../../yaml-file.ts";
 import { patternErrors, type PictureFormat } from "../format.ts";
-import { REHEARSALS, type Rehearsals } from "../rehearsals.ts";
-import { APP_LIST, appListErrors, type AppOptions, DIAGNOSIS } from "./app.ts";
+import { APP_LIST, appListErrors, type AppOptions } from "./app.ts";
 import { TRAFFIC_FIELDS, trafficErrors, type TrafficOptions } from "./app.ts";
 
 interface RequestOptions {
@@ -19,10 +18,9 @@ interface RequestOptions {
   readonly spare?: boolean;
 }
 
-export interface RequestsOptions extends TrafficOptions, Rehearsals {
+export interface RequestsOptions extends TrafficOptions {
   readonly apps: readonly AppOptions[];
   readonly requests: readonly RequestOptions[];
-  readonly diagnosis?: boolean;
 }
 
 const request = mapping("An HTTP request.", [], {
@@ -48,8 +46,6 @@ export const requestsFormat: PictureFormat<RequestsOptions> = {
   fields: {
     apps: APP_LIST,
     requests: list("The requests.", request, 1),
-    diagnosis: DIAGNOSIS,
-    rehearsals: REHEARSALS,
     ...TRAFFIC_FIELDS,
   },
   validate: (options, lab) => [

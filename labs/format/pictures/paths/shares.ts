@@ -7,7 +7,6 @@ export interface SharesOptions {
   readonly service?: string;
   readonly app?: string;
   readonly proxy?: string;
-  readonly thenAfter?: readonly string[];
   readonly splits?: readonly Split[];
   readonly health?: string;
   readonly among?: "pods" | "directors" | "links";
@@ -42,9 +41,6 @@ export const sharesFormat: PictureFormat<SharesOptions> = {
     service: text("The Service that it calls, or with splits whatever else distributes the requests."),
     app: name("The application that responds."),
     proxy: name("An nginx Deployment that can distribute the requests."),
-    thenAfter: commandList(
-      "Deprecated. If all is well, a failed check runs these commands and sends the requests again.",
-    ),
     among: choice("What the splits name. Directors are network namespaces with IPVS. Defaults to pods.", [
       "pods",
       "directors",

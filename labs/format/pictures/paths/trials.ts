@@ -1,11 +1,9 @@
 import { text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 import { TRIAL_FIELDS, trialErrors, type TrialOptions } from "../trial.ts";
-import { DIAGNOSIS } from "./app.ts";
 
 export interface TrialsOptions extends TrialOptions {
   readonly gate?: string;
-  readonly diagnosis?: boolean;
 }
 
 export const trialsFormat: PictureFormat<TrialsOptions> = {
@@ -15,7 +13,6 @@ export const trialsFormat: PictureFormat<TrialsOptions> = {
     ...TRIAL_FIELDS,
     trials: { ...TRIAL_FIELDS.trials, minItems: 1 },
     gate: text("The name on the wall, such as NetworkPolicy."),
-    diagnosis: DIAGNOSIS,
   },
   validate: trialErrors,
 };

@@ -1,7 +1,6 @@
 import { commandList } from "../../schema/schema-condition.ts";
 import { flag, list, mapping, name, text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
-import { DIAGNOSIS } from "./app.ts";
 
 export interface WebhooksOptions {
   readonly requests: readonly {
@@ -12,7 +11,6 @@ export interface WebhooksOptions {
     readonly after?: readonly string[];
     readonly spare?: boolean;
   }[];
-  readonly diagnosis?: boolean;
 }
 
 const request = mapping("A request to create an object.", ["command", "namespace", "label"], {
@@ -27,5 +25,5 @@ const request = mapping("A request to create an object.", ["command", "namespace
 export const webhooksFormat: PictureFormat<WebhooksOptions> = {
   description: "Requests that pass the validating webhooks, each of which has its Pod above it.",
   required: ["requests"],
-  fields: { requests: list("The requests.", request, 1), diagnosis: DIAGNOSIS },
+  fields: { requests: list("The requests.", request, 1) },
 };

@@ -1,6 +1,6 @@
 // The options of the drawings that show how the API server protects, encrypts and records.
 import type { AuditRule } from "@workbook/engine";
-import { choice, flag, mapping, matching, name, text, texts } from "../../schema/schema-parts.ts";
+import { choice, mapping, matching, name, text, texts } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 import { APP, NAMESPACE, path, upTo } from "./fields.ts";
 
@@ -79,7 +79,6 @@ export interface UpgradeOptions {
   readonly settings: readonly {
     readonly flag: string;
     readonly shows: "encryption" | "auditLog";
-    readonly isHidden?: boolean;
   }[];
 }
 
@@ -94,7 +93,6 @@ export const upgradeFormat: PictureFormat<UpgradeOptions> = {
       mapping("A flag whose value is a file.", ["flag", "shows"], {
         flag: name("The flag, without its dashes."),
         shows: choice("What it turns on.", ["encryption", "auditLog"]),
-        isHidden: flag("Deprecated: use facts. It is left out until a command has shown it."),
       }),
     ),
   },

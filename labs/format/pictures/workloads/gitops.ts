@@ -14,7 +14,6 @@ export interface GitopsOptions {
   readonly kept?: readonly string[];
   readonly replaces?: string;
   readonly noNewJobs?: boolean;
-  readonly diagnosis?: boolean;
   readonly page?: {
     readonly command: string;
     readonly matches: string;
@@ -45,7 +44,6 @@ export const gitopsFormat: PictureFormat<GitopsOptions> = {
       "deployment/old",
     ),
     noNewJobs: flag("No Job may be created in the namespace. Only a check draws the Jobs."),
-    diagnosis: flag("Deprecated: use facts. Adds what Flux cannot apply, or with page the image's builds."),
     page: mapping("The page that is served. With it, only a check says what is wrong in Git.", ["command", "matches"], {
       command: text("A command that prints it."),
       matches: pattern("What it must match."),

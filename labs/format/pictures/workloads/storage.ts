@@ -16,7 +16,6 @@ export interface VolumesOptions {
     readonly size?: string;
   }[];
   readonly replacesPod?: boolean;
-  readonly hiddenAtFirst?: boolean;
 }
 
 export const volumesFormat: PictureFormat<VolumesOptions> = {
@@ -36,7 +35,6 @@ export const volumesFormat: PictureFormat<VolumesOptions> = {
       }),
     ),
     replacesPod: flag("The first Pod writes the file and is deleted, and its replacement must find the file."),
-    hiddenAtFirst: flag("Deprecated: use facts. Hides the claims of absent Pods until the learner has run a command."),
   },
   validate: ({ mounts }) =>
     mounts.flatMap(({ matches }, index) => patternErrors(["mounts", index, "matches"], matches)),

@@ -46,11 +46,14 @@ export function createSight(facts: readonly Fact[], seen: readonly Sighting[]): 
 
 export const SEES_ALL: Sight = createSight([], []);
 
-/** Whether a command has read the fact's source and printed its value. A value with line breaks can match the first or last line. */
-export function shows({ reads = [], output }: Sighting, { source, value, lacks }: PictureFact): boolean {
+/**
+ * Whether a command has read the fact's source, as its `look` does, and printed its value. A value with line breaks can match
+ * the first or last line.
+ */
+export function shows({ command, reads = [], output }: Sighting, { source, look, value, lacks }: PictureFact): boolean {
   if (source === undefined) return false;
   const sources = phrasePattern(source);
-  const hasRead = reads.some((name) => sources.test(name));
+  const hasRead = command === look || reads.some((name) => sources.test(name));
   return (
     hasRead && phrasePattern(value).test(`\n${output}\n`) && (lacks === undefined || !phrasePattern(lacks).test(output))
   );

@@ -24,7 +24,6 @@ import type {
   Sighting,
 } from "../../../runtime/protocol/lab-picture.ts";
 import { drawRun, type LabReader, readerOf, type Standing } from "../../drawings/read.ts";
-import { withRehearsal } from "../../drawings/reading/deprecated-options.ts";
 import { listFacts } from "../../drawings/reading/facts.ts";
 import { createSight, SEES_ALL } from "../../drawings/reading/sight.ts";
 import { figureDrawing } from "./figure-drawing.ts";
@@ -51,9 +50,7 @@ export function checkedDrawing(
       ? repairedFigure(lab, apply, submission)
       : failedFigure(lab, apply, submission, failure);
   if (failure === undefined) return repairedRun(reader, apply, request);
-  const run = withRehearsal(runOfFailure(apply(submission), failure), picture, (one) =>
-    reader.showsTrouble(reader.read(one)),
-  );
+  const run = runOfFailure(apply(submission), failure);
   // A project's stage has nothing to diagnose, because all of its files are the learner's own.
   const sight = seen && lab.stage === undefined ? createSight(listFacts(run.world, picture), seen) : SEES_ALL;
   return { kind: "failed", drawing: drawRun(reader, { ...run, sight, hasOtherFaults }) };

@@ -65,7 +65,11 @@ describe("a teacher's lab", () => {
 
   test.each([
     ["its check", `{ after: ${ROLLOUT}, endpoints: { service: web, pods: 1 } }`, ""],
-    ["the deprecated `rehearsals`", "{ object: configmap/missing }", `, rehearsals: [${ROLLOUT}]`],
+    [
+      "its check, beside the older `rehearsals`",
+      `{ after: ${ROLLOUT}, endpoints: { service: web, pods: 1 } }`,
+      ", rehearsals: [[date]]",
+    ],
   ])("draws the rollout of %s", (_, condition, option) => {
     const picture = `picture: { view: requests, apps: [{ name: web }], requests: [{ service: web, to: web }]${option} }`;
     const lab = teachersLab(

@@ -15,7 +15,7 @@ const REFUSAL = /^(\w+)\/(?:\S+\/)?(\S+) dry-run failed[^]*: (.+)/;
 const DIGEST_START = /sha256:\w{4}/;
 
 export function hasCause(options: Options): boolean {
-  return options.diagnosis === true || "facts" in options;
+  return "facts" in options;
 }
 
 /** The parts of a row above the chart. */

@@ -30,8 +30,7 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
     const { mark, cover } = one;
     // A command that fails was refused, whatever the reason.
     const outcome = mark.kind === "command" && mark.outcome === "failed" ? "stopped" : mark.outcome;
-    if (outcome === "hidden" || (cover && !mark.isGood))
-      return { ...mark, outcome, decider: "", cover, reply: options.diagnosis ? undefined : mark.reply };
+    if (outcome === "hidden" || (cover && !mark.isGood)) return { ...mark, outcome, decider: "", cover };
     const { sign, ...decision } = decisionOf(one, tried);
     const decider = outcome === "stopped" ? (one.trial.gate ?? options.gate ?? decision.decider) : decision.decider;
     return { ...mark, outcome, decider, sign };
@@ -55,8 +54,8 @@ function explain(
   sign: Road["sign"],
 ): Road["sign"] {
   const why = moment === "failed" && trial.why !== undefined ? outputLinesOf(world, trial.why) : [];
-  // The rules that decided say more than the value of a declared fact.
-  const facts = found.filter(({ id }) => id === undefined || sign?.rules.length === 0);
+  // The rules that decided say more than the value of a fact.
+  const facts = sign?.rules.length === 0 ? found : [];
   const text = [...why, ...facts.flatMap(({ evidence }) => evidence || [])].join("\n");
   return text === "" ? sign : { title: why.length > 0 ? (trial.gate ?? gate) : "", rules: [], text };
 }

@@ -1,12 +1,13 @@
 // `workbook.lab/v1` has its texts in `lab.yaml`, and other defaults. It is read as a lab of version 2 that spells them out.
-import type { Lab } from "../model/lab.ts";
-import type { CheckSpec, ClusterSettings, ConditionSpec, FaultSpec, LabSpec } from "../model/spec.ts";
-import type { LabText } from "./text.ts";
-import { omitUndefined } from "./omit-undefined.ts";
+import type { Lab } from "../../model/lab.ts";
+import type { CheckSpec, ClusterSettings, ConditionSpec, LabSpec } from "../../model/spec.ts";
+import type { LabText } from "../text.ts";
+import { omitUndefined } from "../omit-undefined.ts";
+import type { OlderFault } from "./spellings.ts";
 
 export interface SpecV1 extends Omit<LabSpec, "cluster" | "faults" | "checks"> {
   readonly cluster?: ClusterSettings & { readonly networkPolicies?: boolean };
-  readonly faults?: readonly (Omit<FaultSpec, "id"> & { readonly says: string })[];
+  readonly faults?: readonly (Omit<OlderFault, "id"> & { readonly says: string })[];
   readonly checks: readonly CheckV1[];
   readonly hints?: readonly string[];
 }

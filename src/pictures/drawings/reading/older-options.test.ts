@@ -1,5 +1,6 @@
 import { labOf, type LabPicture } from "@workbook/labs";
 import { expect, test } from "vitest";
+import { withFactsOfOlderOptions, withoutOlderOptions } from "../../../../labs/format/upgrade/picture-options.ts";
 import { followCovers, looksIn } from "../../../../test/labs/covers.ts";
 import { sightingOf } from "../../../../test/labs/drawn-after.ts";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
@@ -8,7 +9,9 @@ import { liveDrawing } from "../../worker/lab-picture/live.ts";
 /** A lab of the book, as a teacher would have written it before there were facts. */
 function withoutFacts(id: string, options: object = {}) {
   const { facts: _facts, ...picture } = labOf(id)!.picture as LabPicture;
-  return { lab: { ...labOf(id)!, picture: { ...picture, diagnosis: true, ...options } }, start: prepareLab(id).start };
+  const written = { ...picture, diagnosis: true, ...options };
+  const converted = withFactsOfOlderOptions(withoutOlderOptions({ picture: written }).picture, written, {});
+  return { lab: { ...labOf(id)!, picture: converted }, start: prepareLab(id).start };
 }
 
 test.each([
@@ -26,17 +29,12 @@ test.each([
   expect(followCovers(lab, start, start)).toEqual([]);
 });
 
-test.each([
-  ["date", true, false],
-  ["kubectl get nodes", false, false],
-  ["kubectl get rs", false, false],
-  ["kubectl get deployments", false, true],
-])("a trial with look, otherLooks and findings after %j", (command, isCovered, hasFinding) => {
+test("a trial's look uncovers it, and its findings say why it goes wrong", () => {
   const findings = [{ command: "echo too few replicas", shows: "1/3" }];
-  const trials = [
-    { from: "a", to: "b", command: "false", look: "kubectl get nodes", otherLooks: "get (po|rs)", findings },
-  ];
+  const trial = { from: "a", to: "b", command: "false" };
+  const trials = [{ ...trial, look: "kubectl get nodes", otherLooks: "get (po|rs)", findings }];
   const { lab, start } = withoutFacts("resources/room-for-three", { view: "trials", trials });
-  const drawing = liveDrawing(lab, [start], [sightingOf(start, command)]);
-  expect([drawing?.hasQuestionMark, JSON.stringify(drawing).includes("too few")]).toEqual([isCovered, hasFinding]);
+  const isCoveredAfter = (command: string) => liveDrawing(lab, [start], [sightingOf(start, command)])?.hasQuestionMark;
+  expect(["date", "kubectl get pods", "kubectl get nodes"].map(isCoveredAfter)).toEqual([true, true, false]);
+  expect(lab.picture["trials"]).toEqual([{ ...trial, why: "echo too few replicas" }]);
 });

@@ -1,18 +1,6 @@
+// The fields of `lab.yaml` that every version of the format has. `schema.ts` adds the others of today's version.
 import type { Schema } from "./json-schema.ts";
-import {
-  choice,
-  exactlyOne,
-  flag,
-  labels,
-  list,
-  mapping,
-  name,
-  seconds,
-  matching,
-  text,
-  integer,
-} from "./schema-parts.ts";
-import { FAULT_KINDS } from "../../model/spec.ts";
+import { choice, flag, labels, list, mapping, name, seconds, matching, text, integer } from "./schema-parts.ts";
 
 export const COMMAND: Schema = text("A command line for the simulated shell.");
 const NAMESPACE = name("The namespace. Defaults to default.");
@@ -48,7 +36,6 @@ export const cluster: Schema = mapping("The simulated cluster.", [], {
     "Additional software in the cluster.",
     choice("An add-on.", ["ingress-controller", "local-path-provisioner", "metrics-server"]),
   ),
-  networkPolicies: flag("Whether the network plugin enforces NetworkPolicies. Defaults to true."),
   loadBalancers: list("The addresses that Services of type LoadBalancer can get.", ADDRESS),
   outside: list(
     "Servers outside the cluster.",
@@ -70,12 +57,10 @@ const client = mapping("A client that sends HTTP requests throughout the run.", 
 
 const CHANGE = "^(hang|break|close|heal|oom|(slow|crash) [0-9]{1,6})$";
 
-export const fault: Schema = mapping("Something that happens during the run.", ["atSeconds", "says"], {
+export const fault: Schema = mapping("Something that happens during the run.", ["atSeconds"], {
   atSeconds: seconds("When it happens, counted from the start of the run."),
   jitterSeconds: seconds("Each schedule delays it by a different time, up to this much.", 1),
-  forSeconds: seconds("Undoes it after this time. Not for a command or a container.", 1),
-  says: text("How a report describes it."),
-  command: COMMAND,
+  forSeconds: seconds("Undoes it after this time. Only for crashNode, outside, cut and delay.", 1),
   crashNode: name("The node that loses power."),
   container: mapping("Changes the program in the first Pod that matches.", ["selector", "change"], {
     selector: labels("The labels of the Pod."),
@@ -94,7 +79,7 @@ export const fault: Schema = mapping("Something that happens during the run.", [
   }),
 });
 
-export const condition: Schema = mapping("One thing to look at.", ["expected"], {
+export const condition: Schema = mapping("One thing to look at.", [], {
   object: matching("An object, which must exist.", "^[A-Za-z0-9.-]+/[^/\\s]+$", "deployment/web"),
   objects: matching("All objects of a resource type.", "^[A-Za-z0-9.-]+$", "pods", "widgets.example.com"),
   command: text("A command that runs in a copy of the cluster, and must succeed."),
@@ -107,40 +92,22 @@ export const condition: Schema = mapping("One thing to look at.", ["expected"], 
   maxFailed: integer("With traffic: this many requests may fail.", 0, 1_000_000),
   cel: text("A CEL expression that must be true."),
   after: list("Commands that run first, in a copy of the cluster.", COMMAND),
-  expected: text("What the learner is told was expected."),
   observed: text("A CEL expression whose value the learner is shown."),
-  hint: text("The next step that the learner is given."),
 });
 
-export const check: Schema = mapping("A graded requirement.", ["id", "title", "conditions"], {
+export const check: Schema = mapping("A graded requirement.", ["id"], {
   id: name("The check's name in reports."),
-  title: text("What the check asks for."),
-  proves: text("Shown when the check passes."),
   points: integer("Defaults to 1.", 0, 100),
   guard: flag("Marks a check that the untouched lab already passes."),
   when: choice("When the conditions must hold. Defaults to end.", ["end", "always", "eventually", "never"]),
   withinSeconds: seconds("With eventually: the deadline, counted from the last fault."),
-  conditions: list(
-    "The first one that fails is reported.",
-    exactlyOne(["object", "objects", "command", "traffic"], condition),
-    1,
-  ),
 });
 
-/** The schema of `workbook.lab/v1`, which has its texts in `lab.yaml`. A test publishes it in static/schema. */
-export const LAB_SCHEMA: Schema = mapping("A kube-workbook lab.", ["schema", "answer", "checks"], {
-  schema: choice("The version of this format.", ["workbook.lab/v1"]),
+export const lab: Schema = mapping("A kube-workbook lab.", [], {
   version: integer("Raise it when you change the task. Defaults to 1.", 1, 1_000_000),
   seed: integer("The seed of the simulation. Defaults to 1.", 0, 2 ** 31 - 1),
-  answer: choice("Whether the learner edits files or types commands.", ["files", "commands"]),
-  cluster,
   setUp: list("Commands that prepare the cluster. They can use the files in start/.", COMMAND),
   editable: list("The files in start/ that the learner edits.", text("A file name."), 1),
-  apply: list("Commands that hand in the edited files. Defaults to kubectl apply for each.", COMMAND, 1),
-  mayChange: list(
-    "The existing objects that an answer may change or delete. Defaults to none.",
-    matching("An object, optionally with a field.", "^(\\*|[A-Z]\\w* \\S+( \\S+)?)$", "Deployment default/web"),
-  ),
   mayUse: list(
     "The privileges that an answer may grant. Defaults to those that the files in start/ mention.",
     choice("A privilege.", [
@@ -156,11 +123,5 @@ export const LAB_SCHEMA: Schema = mapping("A kube-workbook lab.", ["schema", "an
       "cluster-admin",
     ]),
   ),
-  settleSeconds: seconds("The time between the answer and the start of the run. Defaults to 60."),
-  durationSeconds: seconds("The length of the run. Required with traffic, faults, always, eventually or never.", 1),
-  schedules: integer("With jitterSeconds: how many runs a grade has. Defaults to 5.", 1, 100),
   traffic: list("Clients.", client),
-  faults: list("Faults.", exactlyOne(FAULT_KINDS, fault)),
-  checks: list("What is graded.", check, 1),
-  hints: list("Hints, from the most general to the most specific.", text("A hint in Markdown.")),
 });
