@@ -4,17 +4,20 @@ import type { FileTexts } from "../../model/project.ts";
 import type { LabSpec } from "../../model/spec.ts";
 import { PICTURE_FORMATS } from "../pictures/formats.ts";
 
-/** `rehearsals` and `thenAfter` are only removed, because a picture draws a failed condition's `after` by itself. */
-const OLDER_OPTIONS = [
-  "diagnosis",
-  "look",
-  "otherLooks",
-  "findings",
-  "isHidden",
-  "hiddenAtFirst",
-  "rehearsals",
-  "thenAfter",
-];
+/**
+ * The type of each. A value of another type stays, for the validation to refuse. `rehearsals` and `thenAfter` are only
+ * removed, because a picture draws a failed condition's `after` by itself.
+ */
+const OLDER_OPTIONS: Readonly<Record<string, string>> = {
+  diagnosis: "boolean",
+  isHidden: "boolean",
+  hiddenAtFirst: "boolean",
+  look: "string",
+  otherLooks: "string",
+  findings: "object",
+  rehearsals: "object",
+  thenAfter: "object",
+};
 
 /** The lists whose entries had such options too. */
 const LISTS = ["apps", "parts", "trials", "settings"];
@@ -60,7 +63,7 @@ function withCurrentOptions(options: unknown): unknown {
   const { findings } = options as Written;
   const commands = Array.isArray(findings) ? findings.flatMap((one: Written | null) => one?.command ?? []) : [];
   const current = Object.entries(options)
-    .filter(([name]) => !OLDER_OPTIONS.includes(name))
+    .filter(([name, value]) => OLDER_OPTIONS[name] !== typeof value)
     .map(([name, value]: [string, unknown]) =>
       LISTS.includes(name) && Array.isArray(value) ? [name, value.map(withCurrentOptions)] : [name, value],
     );
@@ -157,7 +160,7 @@ type Phrases = PictureFact["value"];
 
 /** Without a source, only its own command shows it. Without a value, it always holds. */
 function fact(hides: Phrases, look: string, source: Phrases = look, value: Phrases = []): PictureFact {
-  return { hides: [hides].flat(), look: String(look), source: [source].flat().map(String), value };
+  return { hides: [hides].flat(), look, source, value };
 }
 
 function kubectl(words: string, { namespace = "default" }: Written): string {

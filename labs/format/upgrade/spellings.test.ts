@@ -88,6 +88,18 @@ test("an error after a run with single brackets names its own line", () => {
   expect(compile(runs)).toMatchObject({ problem: { line: 9, message: expect.stringContaining("runs[1].steps[0]") } });
 });
 
+test("an older option of a picture becomes a fact, or an error if it has the wrong type", () => {
+  const withLook = (look: string) =>
+    compile(`picture: { view: trials, diagnosis: true, trials: [{ command: "false", look: ${look} }] }
+runs: [{ steps: [date, { observe: seen, cel: stdout }] }]`);
+  expect(withLook("date").lab.picture).toEqual({
+    view: "trials",
+    trials: [{ command: "false" }],
+    facts: { 0: expect.objectContaining({ look: "date", hides: ["trial 1"] }) },
+  });
+  expect(withLook("5")).toMatchObject({ problem: { line: 7, message: expect.stringContaining("trials[0].look") } });
+});
+
 test("a teacher's quiz is converted too, and its pin covers it as it is written", () => {
   const definition =
     "q: { kind: command, run: { setup: [echo <pod/a>] }, prints: [a], right: [echo <podOf/a>], wrong: [ls] }";
