@@ -6,6 +6,7 @@ import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "../format/schema/schema.ts";
 import type { LabFieldError } from "../format/source.ts";
 import type { LabSpec } from "../model/spec.ts";
 import { validateLabText, type LabText, messagesOf } from "../format/text.ts";
+import { upgradeLab } from "../format/upgrade/spellings.ts";
 import { validateLabSpec } from "../format/validation/validate.ts";
 import type { Lab, Submission } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
@@ -39,7 +40,8 @@ export interface Generated {
 export function assemble(source: GeneratedSource, code: LabCode = {}): Generated {
   const { id, spec, title, task, text, start = {} } = source;
   const solution = { files: {}, answers: {}, commands: [], ...source.solution };
-  const lab = buildLab({ id, spec, start, solution }, code);
+  // An exam's template has double brackets for its own variables, and single ones for the cases of `each`.
+  const lab = buildLab({ id, spec: upgradeLab(spec), start, solution }, code);
   // A code has no version to raise, so its lock hash leaves out `critical`, which only changes the points of a failing answer.
   const rules = { ...spec, checks: spec.checks.map((check) => Object.assign({}, check, { critical: undefined })) };
   return { source, lab: { ...lab, rules }, words: messagesOf(spec, text, { title, task }) };
@@ -60,7 +62,7 @@ export function validateGeneratedLab({ source, lab }: Generated): readonly strin
   const cases = parseGeneratedCases({ source, lab });
   return [
     ...formatErrors([
-      ...validateLabSpec(spec, { files: Object.keys(start), hasCode: true }),
+      ...validateLabSpec(upgradeLab(spec), { files: Object.keys(start), hasCode: true }),
       ...validateLabText(spec, text),
     ]),
     ...("problem" in cases ? [cases.problem.message] : []),

@@ -1,4 +1,4 @@
-// Converts the older spellings in a lab or a teacher's quiz that fits its schema. No code behind the parser knows them.
+// Converts the older spellings in a lab or a teacher's quiz that fits its schema. No code that builds or grades one knows them.
 import type { Fault } from "@workbook/engine";
 import { mapStrings } from "../../model/map-strings.ts";
 import type { QuestionRun } from "../../model/question-run.ts";
