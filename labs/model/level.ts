@@ -8,8 +8,6 @@ export interface Level {
   readonly number: number;
   /** A finale is unaided: its files wait for Apply, and it has no `controls`, `clicks` or `begin.field`. */
   readonly finale?: boolean;
-  /** The id of an earlier lab or level, which counts in place of this one for the chapter's completion. */
-  readonly replaces?: string;
   /** The id of the chapter's heading that explains it, or `PAGE#ANCHOR` for one of another chapter. */
   readonly section?: string;
   readonly begin?: Beginning;

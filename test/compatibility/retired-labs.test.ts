@@ -45,8 +45,10 @@ test("a lock file that requires a retired lab stops the grade, until the new tot
 
   expect((await run(`lock ${LOCK} --labs labs`)).out).toMatch(/components\/lights-out has left the book/);
   expect(read(LOCK)).not.toMatch(/lights-out|retired/);
-  const { code, invalid, notices } = await grade(CLASS);
+  const { code, invalid, learners, notices } = await grade(CLASS);
   expect([code, invalid]).toEqual([1, []]);
+  // The stored gradebook gives Ada 7, of which a retired level earned 1.
+  expect(learners).toMatchObject([{ points: 6 }, { points: 5 }]);
   expect(notices).toContainEqual(expect.stringContaining("components/be-the-scheduler, components/lights-out"));
 });
 

@@ -1,5 +1,5 @@
 // What the book's levels promise in place of a lab's three checks, three hints and nine cases.
-import { type Lab, labOf, labs, replacementOf, words } from "@workbook/labs";
+import { type Lab, labOf, labs, words } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { casesOf } from "../../labs/verify/cases.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
@@ -24,7 +24,7 @@ test("a lab keeps its hash when it becomes a level", () => {
 });
 
 describe.each(levels.map((lab) => [lab.id, lab] as const))("%s", (id, lab) => {
-  const { finale = false, section, begin, controls, clicks, replaces } = lab.level!;
+  const { finale = false, section, begin, controls, clicks } = lab.level!;
   const { task, steps, hints } = words.labs[id]!;
 
   test("asks in at most 30 words, has a hint, and does not open with a prediction", () => {
@@ -43,11 +43,6 @@ describe.each(levels.map((lab) => [lab.id, lab] as const))("%s", (id, lab) => {
     expect(section).toBeDefined();
     expect(() => linkSection(sectionOf(lab.level!), pages)).not.toThrow();
   });
-
-  if (replaces !== undefined)
-    test("is the replacement of the retired lab that it names", () => {
-      expect(replacementOf(replaces)).toBe(id);
-    });
 
   test("has one wording for the page and the terminal, and a win that begins with its term", () => {
     const { checks, messages, terms, level } = words.labs[id]!;

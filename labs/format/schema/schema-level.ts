@@ -32,7 +32,7 @@ export const level: Schema = mapping("The lab's place in a series. It changes no
   series: name("The series."),
   number: integer("The level's place in it.", 1, LEVELS_MAX),
   finale: flag("Marks an unaided level at the end, whose files wait for Apply."),
-  replaces: text("The id of an earlier lab or level that counts in its place for the chapter's completion."),
+  replaces: text("An older field, which is ignored."),
   section: text("The id of the chapter's heading that explains it."),
   begin,
   example: text("A few lines of code that show the new field or command."),

@@ -7,7 +7,6 @@ level:
   number: 8
   section: when-addresses-run-out
   finale: true
-  replaces: cni/pool-empty
   begin: { prompt: kubectl get nodes -o wide }
   example: |-
     kubectl describe KIND NAME

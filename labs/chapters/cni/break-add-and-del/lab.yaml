@@ -6,7 +6,6 @@ level:
   series: cni
   number: 3
   section: who-calls-whom
-  replaces: cni/silent-sabotage
   draws: run
   clicks:
     Conflist:

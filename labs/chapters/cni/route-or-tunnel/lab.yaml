@@ -5,7 +5,6 @@ level:
   series: cni
   number: 6
   section: overlay
-  replaces: cni/unmask-the-caller
   draws: run
   begin: { prompt: "ssh worker-2 ip route replace " }
   example: |-

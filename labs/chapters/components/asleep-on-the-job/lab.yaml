@@ -8,7 +8,6 @@ level:
   section: find-the-missing-step
   finale: true
   draws: cluster
-  replaces: components/find-the-missing-step
   begin: { prompt: kubectl get pods -o wide }
   example: |-
     ssh NODE ls DIRECTORY

@@ -6,7 +6,6 @@ level:
   series: components
   number: 4
   section: scheduler
-  replaces: components/be-the-scheduler
   begin: { prompt: "kubectl get nodes; kubectl describe nodes | grep -E '^Name:|cpu.*%'" }
   example: |-
     sh bind.sh POD NODE

@@ -5,7 +5,6 @@ level:
   series: components
   number: 7
   section: what-happens-when-a-component-stops
-  replaces: components/lights-out
   begin: { prompt: kubectl get service shop }
   example: |-
     ssh control-plane mv /etc/kubernetes/manifests/COMPONENT.yaml /root

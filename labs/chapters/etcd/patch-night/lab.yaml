@@ -8,7 +8,6 @@ level:
   draws: cluster
   number: 8
   finale: true
-  replaces: etcd/no-failure-to-spare
   section: in-production
   begin: { prompt: etcdctl endpoint health }
   example: |-

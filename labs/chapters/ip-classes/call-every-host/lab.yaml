@@ -5,7 +5,6 @@ claims: [000-100, 000-102, 000-106, 000-108, 000-109]
 level:
   series: ip-classes
   number: 3
-  replaces: ip-classes/starve-the-printer
   section: link-local
   draws: run
   begin: { prompt: ssh checkout ping -b -c 2 192.168.3.255 }

@@ -6,7 +6,6 @@ level:
   number: 7
   finale: true
   begin: { line: 8 }
-  replaces: ip-classes/room-for-pods
   section: the-node-that-gets-no-pod-cidr
 cluster:
   nodes: [{ name: worker-1, images: all, cni: none }]

@@ -5,7 +5,6 @@ claims: [000-102, 000-103, 000-105]
 level:
   series: ip-classes
   number: 5
-  replaces: ip-classes/open-the-shop
   section: read-the-error
   draws: cluster
   begin: { prompt: kubectl get pods -o wide }

@@ -5,7 +5,6 @@ claims: [000-06, 000-72]
 level:
   series: load-balancing
   number: 2
-  replaces: load-balancing/idle-replicas
   section: endpoints
   draws: run
   begin: { prompt: kubectl get endpointslices }

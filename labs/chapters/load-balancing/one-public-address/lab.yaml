@@ -4,7 +4,6 @@ claims: [000-06, 000-69]
 level:
   series: load-balancing
   number: 6
-  replaces: load-balancing/tea-or-teapot
   section: from-outside
   begin: { field: spec.type }
   example: |-

@@ -6,7 +6,6 @@ level:
   series: load-balancing
   number: 8
   finale: true
-  replaces: load-balancing/one-busy-pod
   section: choose-the-pods-directly
   example: |-
     kubectl get KIND -o wide

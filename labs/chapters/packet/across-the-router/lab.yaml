@@ -4,7 +4,6 @@ level:
   series: packet
   number: 2
   section: across-nodes
-  replaces: pod-to-pod-cross-node/build-a-tunnel
   clicks:
     Table:
       - when: name == 'worker-1 Route to stock'

@@ -12,7 +12,6 @@ level:
   section: five-shared-resources
   finale: true
   draws: run
-  replaces: pods/two-servers-one-port
 setUp: [kubectl apply -f bakery.yaml, sleep 8]
 apply: [kubectl replace --force -f bakery.yaml]
 mayChange: [Pod default/bakery]

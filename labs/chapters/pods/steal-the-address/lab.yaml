@@ -5,7 +5,6 @@ claims: [000-39, 000-43, 000-51]
 level:
   series: pods
   number: 6
-  replaces: pods/steal-the-port
   section: the-sandbox-holds-the-pod-together
   begin: { prompt: kubectl exec bakery-0 -c shop -- kill 1 }
   example: |-

@@ -8,7 +8,6 @@ level:
   number: 7
   section: what-probes-cannot-repair
   finale: true
-  replaces: probes/worst-day
   begin: { line: 17 }
   example: |
     # <<defaults>>

@@ -6,7 +6,6 @@ claims: [002-47, 002-48, 002-50]
 level:
   series: probes
   number: 4
-  replaces: probes/friendly-fire
   section: events
   draws: run
   begin: { prompt: kubectl get pods, line: 11 }

@@ -5,7 +5,6 @@ claims: [002-24, 002-25, 002-32, 004-73]
 level:
   series: termination
   number: 2
-  replaces: termination/not-ready-yet
   section: terminating
   begin: { prompt: kubectl delete pod web --wait=false }
   example: |

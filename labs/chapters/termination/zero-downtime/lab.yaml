@@ -6,7 +6,6 @@ level:
   series: termination
   number: 8
   finale: true
-  replaces: termination/friday-release
   draws: run
   section: rolling-out-without-losing-requests
   begin: { line: 7 }
