@@ -44,6 +44,8 @@ test("a wrong answer is corrected by keyboard on a phone, also after a reload", 
   expect(await axe(page, ".lab-grid")).toEqual([]);
   await field.fill(String(TABLE.solution.answers["connections"]));
   await page.keyboard.press("Enter");
+  await expect(page.locator(".lab-caption")).toContainText("Solved.");
+  await page.keyboard.press("Enter");
   await expect(page.locator(".lab-guide")).toHaveAttribute("data-solved", "true");
 });
 

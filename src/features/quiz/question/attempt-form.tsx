@@ -59,7 +59,7 @@ export function AttemptForm(props: Props): ReactNode {
   const isJudged = props.verdict !== undefined && state !== "running";
   const isOver = state === "over";
   useEffect(() => {
-    if (isJudged && form.current !== null) showOutcome(form.current, isOver);
+    return isJudged && form.current !== null ? showOutcome(form.current, isOver) : undefined;
   }, [isJudged, isOver, isPending]);
   return (
     <form
@@ -104,10 +104,20 @@ const OUTCOME_PARTS = [
   ".quiz-answer .quiz-notice",
 ];
 
-function showOutcome(form: HTMLFormElement, isOver: boolean): void {
+/** The run's picture may arrive later and push the answer down, so this follows it until the learner takes over. Returns a function that stops. */
+function showOutcome(form: HTMLFormElement, isOver: boolean): () => void {
   // A field that is still being edited keeps the focus.
   if (isOver || !form.contains(document.activeElement))
     form.querySelector<HTMLElement>(".quiz-bar .button-main")?.focus({ preventScroll: true });
+  scrollToOutcome(form);
+  const observer = new ResizeObserver(() => scrollToOutcome(form));
+  observer.observe(form.querySelector(".quiz-stage") ?? form);
+  const stop = (): void => observer.disconnect();
+  for (const event of ["wheel", "pointerdown", "keydown"]) addEventListener(event, stop, { once: true, capture: true });
+  return stop;
+}
+
+function scrollToOutcome(form: HTMLFormElement): void {
   // The bar lies over the bottom of the window, and its height depends on the verdict.
   const bar = form.querySelector(".quiz-bar");
   const covered = bar !== null && getComputedStyle(bar).position === "sticky" ? bar.clientHeight : 0;
