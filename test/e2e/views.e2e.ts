@@ -1,6 +1,5 @@
 // Each view with a real scenario. axe checks each view in both colour schemes, once at the width of a phone.
 import type { Locator, Page } from "@playwright/test";
-import { ETCD_CLUSTER } from "../../src/runtime/protocol/free-cluster.ts";
 import {
   embedPath,
   AXE,
@@ -102,7 +101,7 @@ test("Network: what is built with ip appears, and goes with the time control", a
   await setPace(bench, 0);
   await bench.getByRole("button", { name: "+1 s" }).click();
   await run(bench, "ssh worker-1 ip link add br7 type bridge");
-  await expect(picture.locator(".net-bridge")).toContainText("br7 DOWN");
+  await expect(picture.locator(".net-bridge[data-down]")).toContainText("br7 DOWN");
   // The bridge can appear while the command is still running.
   await expect(async () => {
     await bench.locator(".wb-moment input").press("Home");
@@ -168,7 +167,10 @@ test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment
 });
 
 test("etcd: a crashed leader is replaced, a link is cut, a message is delayed and dropped", AXE, async ({ page }) => {
-  const bench = await openLab(page, embedPath, ETCD_CLUSTER);
+  await page.goto("/playground/");
+  await page.locator(".studio-menu > button").click();
+  await page.getByLabel("Cluster topology").selectOption({ label: "3 etcd members" });
+  const bench = page.locator("[data-bench]");
   const view = bench.locator(".raft");
   const leader = view.locator('.raft-member[data-tone="act"]');
   const first = (await leader.locator("strong").textContent()) ?? "";

@@ -19,6 +19,7 @@ async function openExperiment(
 test("an answer plays its experiment, which can be rewound without resizing its picture", AXE, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const experiment = await openExperiment(page, "controllers-tour/relabel-a-pod", { step: "running", answer: "4" });
+  await experiment.getByRole("button", { name: "Play it anyway" }).click();
   const log = experiment.getByRole("log");
   const view = experiment.locator(".wb-view");
   await expect(log).toContainText("pod/web-2 unlabeled");

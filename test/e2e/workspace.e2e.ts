@@ -321,7 +321,7 @@ test("a task's command runs, and a broken rule comes without praise and goes wit
   await bench.getByRole("button", { name: "Start over", exact: true }).click();
   await confirmQuestion(page);
   await expect(captionOf(bench)).not.toContainText("This lab does not allow that.");
-  await expect(screenOf(bench)).not.toContainText("delete node");
+  await expect(screenOf(bench)).not.toContainText("delete pod");
 });
 
 test("a slow repair shows in its test run, and later in the learner's own cluster", async ({ page }) => {
