@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KubernetesObject } from "../api/object.ts";
 import type { WatchEvent } from "../api/wire.ts";
@@ -106,9 +106,9 @@ describe("an informer", () => {
   });
 });
 
-test("whatever the server tells, the informer holds what the server holds, and its changes lead from one to the other", () => {
+test("whatever the server tells, the informer holds what the server holds, and its changes lead from one to the other", async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom("a", "b", "c", "d"), fc.boolean()), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (list) => {
       let informer = synced([]);
       let server: SortedMap<string, KubernetesObject> = null;

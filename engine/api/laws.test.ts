@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyJsonPatch } from "./patches/json-patch.ts";
 import { formatSelector, matchesLabels, parseLabelSelector, type Selector } from "./selectors/label-selector.ts";
@@ -29,8 +29,8 @@ const quantityText = fc
   )
   .map((parts) => parts.join(""));
 
-test("a canonical quantity means the same as the text, and is canonical", () => {
-  fc.assert(
+test("a canonical quantity means the same as the text, and is canonical", async () => {
+  await fc.assert(
     fc.property(quantityText, (text) => {
       const canonical = canonicalQuantity(text);
       expect(compareQuantities(quantityOf(text), quantityOf(canonical))).toBe(0);
@@ -42,8 +42,8 @@ test("a canonical quantity means the same as the text, and is canonical", () => 
   );
 });
 
-test("what is added to a quantity can be taken away again", () => {
-  fc.assert(
+test("what is added to a quantity can be taken away again", async () => {
+  await fc.assert(
     fc.property(quantityText, quantityText, (one, other) => {
       const back = subtractQuantities(addQuantities(quantityOf(one), quantityOf(other)), quantityOf(other));
       expect(compareQuantities(back, quantityOf(one))).toBe(0);
@@ -51,8 +51,8 @@ test("what is added to a quantity can be taken away again", () => {
   );
 });
 
-test("the quick numbers of a quantity are its exact value, rounded away from zero", () => {
-  fc.assert(
+test("the quick numbers of a quantity are its exact value, rounded away from zero", async () => {
+  await fc.assert(
     fc.property(quantityText, (text) => {
       const { value, scale } = quantityOf(text);
       const micro = value * 10n ** BigInt(scale + 9);
@@ -76,8 +76,8 @@ const requirement = fc.oneof(
   }),
 );
 
-test("a selector that is printed and read again selects the same", () => {
-  fc.assert(
+test("a selector that is printed and read again selects the same", async () => {
+  await fc.assert(
     fc.property(fc.array(requirement, { maxLength: 4 }), labels, (requirements, object) => {
       const selector = { requirements } as Selector;
       const again = parseLabelSelector(formatSelector(selector));
@@ -99,16 +99,16 @@ const json = fc.letrec((tie) => ({
   record: fc.dictionary(word, tie("value"), { maxKeys: 4 }),
 }));
 
-test("a merge patch made from two values turns the one into the other", () => {
-  fc.assert(
+test("a merge patch made from two values turns the one into the other", async () => {
+  await fc.assert(
     fc.property(json.record, json.record, (from, to) => {
       expect(isEqual(applyMergePatch(from, createMergePatch(from, to)), to)).toBe(true);
     }),
   );
 });
 
-test("a patch that changes nothing gives the very same object back", () => {
-  fc.assert(
+test("a patch that changes nothing gives the very same object back", async () => {
+  await fc.assert(
     fc.property(json.record, (value) => {
       expect(applyMergePatch(value, JSON.parse(JSON.stringify(value)))).toBe(value);
       expect(applyMergePatch(value, {})).toBe(value);
@@ -124,8 +124,8 @@ test("a patch that changes nothing gives the very same object back", () => {
   expect(same.kind === "patched" && same.value === deployment).toBe(true);
 });
 
-test("an added member can be tested and removed again", () => {
-  fc.assert(
+test("an added member can be tested and removed again", async () => {
+  await fc.assert(
     fc.property(json.record, word, json.value, (document, key, value) => {
       fc.pre(!Object.hasOwn(document, key));
       const path = `/${key}`;
@@ -139,8 +139,8 @@ test("an added member can be tested and removed again", () => {
   );
 });
 
-test("a value that is printed as YAML and read again is the same", () => {
-  fc.assert(
+test("a value that is printed as YAML and read again is the same", async () => {
+  await fc.assert(
     fc.property(json.record, (value) => {
       const parsed = parseYaml(printYaml(value));
       if (parsed.kind === "error") throw new Error(`${parsed.error.message}\n${printYaml(value)}`);
@@ -150,8 +150,8 @@ test("a value that is printed as YAML and read again is the same", () => {
   );
 });
 
-test("a date that is written and read again is the same", () => {
-  fc.assert(
+test("a date that is written and read again is the same", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -62_135_596_800, max: 253_402_300_799 }), fc.nat(999), (seconds, millis) => {
       const at = seconds * 1000 + millis;
       expect(parseTime(rfc3339(at))).toBe(seconds * 1000);

@@ -7,8 +7,7 @@ import { stage, stageStarter } from "./stage.ts";
 
 test("a move types commands, and they take effect in the schedule", () => {
   const lab = labOf("probes/slow-starter") as Lab;
-  const commands = () => ["kubectl create configmap typed"];
-  const moves = () => [{ atMillis: 1000, faults: () => [], commands }];
+  const moves = () => [{ atMillis: 1000, steps: [{ background: "kubectl create configmap typed" }] }];
   const typing: Lab = { ...lab, play: { ...lab.play, moves, lengthMillis: () => 5000 } };
   const before = stage(typing, typing.solution, stageStarter(typing).world).world;
   const { world } = runFullSchedule({ lab: typing, submission: typing.solution, before, truth: {}, ran: [] }, {});

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { prepare } from "../grading/grade.ts";
 import { substitute } from "../scenario/placeholders.ts";
@@ -9,8 +9,8 @@ import { generate } from "../catalog/generate.ts";
 import { attemptsOf, gradeAttempt } from "./trial.ts";
 import { drawVariables, VARIABLES_SCHEMA } from "./variables.ts";
 
-test("a code gives its numbers back, in its own family only", () => {
-  fc.assert(
+test("a code gives its numbers back, in its own family only", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 2 ** 32 - 1 }), { minLength: 1, maxLength: 6 }), (numbers) => {
       expect(decodeLabCode("exam", encodeLabCode("exam", numbers))).toEqual(numbers);
     }),

@@ -3,7 +3,7 @@ import { symlinkSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { textOfBytes, utf8 } from "@workbook/engine";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync } from "fflate";
 import { expect, test } from "vitest";
 import { directoryWith } from "../../test/drill/directory.ts";
@@ -28,9 +28,9 @@ test.each([
   expect(readFileNamed("pod.yaml", bytes).files).toEqual({ "pod.yaml": TEXT });
 });
 
-test("any bytes survive as text, and valid UTF-8 is decoded", () => {
+test("any bytes survive as text, and valid UTF-8 is decoded", async () => {
   const bytes = fc.array(fc.constantFrom(0, 0x41, 0x80, 0x8f, 0x90, 0xa0, 0xb2, 0xc0, 0xc2, 0xe0, 0xed, 0xf0, 0xf4));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (all) => {
       expect(utf8(textOfBytes(Uint8Array.from(all)))).toEqual(all);
     }),

@@ -1,6 +1,6 @@
 // Finds and translates the units of JSON and YAML data. In `{ steps: [{ id: "drain", title: "Drain it" }] }`, the
 // pattern `steps.*.title` selects the title, and its unit has the key `steps.drain.title`.
-import { CORE_SCHEMA, load, Type, YAMLException } from "js-yaml";
+import { CORE_SCHEMA, load, mergeTag, YAMLException } from "js-yaml";
 import { hasWords, PLACEHOLDER, type Translate } from "./unit.ts";
 
 /** Selects strings by their paths, in which `*` is any key or index and `(a|b)` is either key. */
@@ -84,13 +84,13 @@ function isPlural(value: object): value is { readonly one: string; readonly othe
   return Object.keys(value).toSorted().join() === "one,other";
 }
 
-const MERGE_KEY = new Type("tag:yaml.org,2002:merge", { kind: "scalar", resolve: (text) => text === "<<" });
-const SCHEMA = CORE_SCHEMA.extend({ implicit: [MERGE_KEY] });
+const SCHEMA = CORE_SCHEMA.withTags(mergeTag);
 
 /** A mistake throws an error that begins with the path and the line. The text may be a part of its file. */
 export function readYaml(text: string, path: string, firstLine: number = 1): unknown {
   try {
-    return load(text, { schema: SCHEMA });
+    const isEmpty = !/^\s*[^\s#]/m.test(text);
+    return isEmpty ? undefined : load(text, { schema: SCHEMA });
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
     throw new Error(`${path}:${(error.mark?.line ?? 0) + firstLine}: ${error.reason}`, { cause: error });

@@ -1,8 +1,8 @@
 // What an author and a teacher are told when they leave the manual's main path.
-import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { labOf, pointsOf } from "@workbook/labs";
+import { pointsOf } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { levelsNamed } from "../../src/cli/input/series-named.ts";
 import { runWorkbook } from "./run-workbook.ts";

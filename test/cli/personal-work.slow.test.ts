@@ -112,7 +112,10 @@ test("work from the shell reaches the gradebooks of Canvas and Moodle with its p
   expect(moodle.read("import.csv")).toBe(
     `Identifier,Full name,Grade,Last modified (grade)\r\nParticipant 72,Ada Lovelace,${points},\r\n`,
   );
-  expect([canvas.error, moodle.error]).toEqual([expect.stringMatching(/^.*no row for Okri.*\n.*1 of 2 learners\n$/), expect.stringMatching(/^.*1 of 1 learner\n$/)]);
+  expect([canvas.error, moodle.error]).toEqual([
+    expect.stringMatching(/^.*no row for Okri.*\n.*1 of 2 learners\n$/),
+    expect.stringMatching(/^.*1 of 1 learner\n$/),
+  ]);
 });
 
 describe("the shell", () => {

@@ -16,7 +16,6 @@ import {
   captionOf,
   expectSolved,
   openHelp,
-  openMenu,
 } from "./support/page.ts";
 
 function labWith(id: string): Lab {

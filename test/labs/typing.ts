@@ -1,5 +1,5 @@
 // Checks that the reference solution passes however fast the learner types it.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { type LocalSession, startLocal } from "../../src/worker/local.ts";
@@ -15,7 +15,7 @@ const speed = fc.record({
 export async function expectAnySpeed(grader: TrialGrader) {
   const { id, solution } = grader.lab;
   let session: LocalSession | undefined;
-  const typedAt = fc.asyncProperty(speed, async ({ pace, pauses }) => {
+  const typedAt = fc.property(speed, async ({ pace, pauses }) => {
     // Starting over saves a boot, but drops the answer's files.
     if (session === undefined || Object.keys(solution.files).length > 0) session = startLocal(id, solution.files);
     else session.reset();

@@ -1,5 +1,5 @@
 import { grade, labOf, prepare, starterOf } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { openLiveLab } from "../labs/live-lab.ts";
 
@@ -33,7 +33,7 @@ test.each(Object.entries(LABS))(
     const broken = Object.fromEntries(Object.keys(starter).map((path) => [path, "a: [\n"]));
     const versions = [starter, { ...starter, ...lab.solution.files }, broken];
     let storedCount = 0;
-    const property = fc.asyncProperty(actions, async (steps) => {
+    const property = fc.property(actions, async (steps) => {
       let live = openLiveLab(lab);
       let files = starter;
       let commands: readonly string[] = [];

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { labs, words } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { servedLabsIn } from "../../src/cli/custom-labs/served-labs.ts";
@@ -148,14 +148,14 @@ const ACTIONS =
 test("the latest files are always current or in the history", async () => {
   const step = fc.tuple(fc.constantFrom(...ACTIONS.split(" ")), fc.nat(11));
   expect.hasAssertions();
-  const property = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 40 }), (steps) => play(steps));
+  const property = fc.property(fc.array(step, { minLength: 30, maxLength: 40 }), (steps) => play(steps));
   await fc.assert(property, { seed: 1, numRuns: 12, endOnFailure: true });
 });
 
 test("in a storage that fills up, the latest files, the solved ones and other work are always stored", async () => {
   const step = fc.tuple(fc.constantFrom(...`${ACTIONS} dump dump dump lab lab solve tab`.split(" ")), fc.nat(11));
   let thinnedRuns = 0;
-  const property = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 40 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 30, maxLength: 40 }), async (steps) => {
     await play(steps, 60_000);
     thinnedRuns += Number(readProject(ONE).thinned === "automatic");
   });

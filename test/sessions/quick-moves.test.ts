@@ -1,5 +1,5 @@
 import { describeFailure, labOf, type Report, starterOf, type Submission } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bindPicture } from "../../src/features/lab/model/editing/bindings.ts";
 import { drawingOf } from "../../src/features/lab/reply/choose-run.ts";
@@ -42,7 +42,7 @@ test.each(["probes/frozen-shop", "cni/there-and-back"])(
       return reports.get(key) ?? reports.set(key, evaluateNow(id, { submission }).final).get(key)!;
     };
     const shownAnswers = new Set<Submission | undefined>();
-    const property = fc.asyncProperty(moves, async (steps) => {
+    const property = fc.property(moves, async (steps) => {
       const live = openLiveLab(lab);
       const { card, loop, sync, grades } = live;
       const write = (text: string) => {

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isComplete, type Lab, labOf, labs, starterOf } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync } from "fflate";
 import { afterAll, expect, test, vi } from "vitest";
 import { answersOf } from "../../src/cards/lab-cards.ts";
@@ -184,7 +184,7 @@ test("every download earns the points that the page stated", async () => {
     .tuple(detours, fc.nat(2), detours)
     .map(([before, choice, after]): Action[] => [...before, ["solve", choice], ...after]);
   let offers = 0;
-  const property = fc.asyncProperty(fc.constantFrom(...ids), actions, async (id, steps) => {
+  const property = fc.property(fc.constantFrom(...ids), actions, async (id, steps) => {
     offers += Number(await play(labOf(id)!, steps));
   });
   const experiment: Action[] = [

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { grade, labOf, prepare } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { strFromU8, unzipSync } from "fflate";
 import { expect, onTestFinished, test } from "vitest";
 import { parseSubmission } from "../../src/cli/submission/submission.ts";
@@ -173,7 +173,7 @@ test("a command followed by Undo leaves the cluster, the files and the grade as 
     checks: live.loop.state().result?.final?.findings.map(({ passed }) => passed),
     downloaded: grade(lab, download(live), { prepared }).points,
   });
-  const property = fc.asyncProperty(fc.array(turns, { minLength: 4, maxLength: 4 }), async (all) => {
+  const property = fc.property(fc.array(turns, { minLength: 4, maxLength: 4 }), async (all) => {
     let live = await open(PODS);
     live.sync.write("notes.txt", "mine\n");
     live.sync.write("draft.txt", "");

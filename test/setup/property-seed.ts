@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /**
  * Properties run under one seed, so that the same commit gives the same result everywhere. `PROPERTY_SEED=N` tries another; a

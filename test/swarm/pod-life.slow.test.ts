@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { restart } from "../../engine/foundations/kernel/faults.ts";
 import type { World } from "../../engine/foundations/kernel/world.ts";
@@ -35,8 +35,8 @@ function outcome(world: World): readonly unknown[] {
 /** From here on the container runs: before, a container that was made and not started is made anew. */
 const STARTED_MILLIS = 250;
 
-test("a kubelet that is restarted at any moment changes nothing of what runs", () => {
-  fc.assert(
+test("a kubelet that is restarted at any moment changes nothing of what runs", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: STARTED_MILLIS, max: 30_000 }), (at) => {
       const before = run(withPod(oneNode(), probed), at);
       const after = run(restart(before, KUBELET, programs), 60_000);
@@ -47,8 +47,8 @@ test("a kubelet that is restarted at any moment changes nothing of what runs", (
   );
 });
 
-test("one that is restarted while it starts a pod brings it up all the same, with one container", () => {
-  fc.assert(
+test("one that is restarted while it starts a pod brings it up all the same, with one container", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: STARTED_MILLIS }), (at) => {
       const before = run(withPod(oneNode(), probed), at);
       const after = run(restart(before, KUBELET, programs), 60_000);

@@ -109,9 +109,7 @@ test.each([
   const publicKeyBytes = [...own.publicKey.export({ type: "spki", format: "der" })];
   const certificate = issue({ ...jane, publicKey: publicKeyBytes }, CLUSTER_AUTHORITY);
   for (const format of ["pkcs8", type === "rsa" ? "pkcs1" : "sec1"] as const) {
-    expect(isKeyOf(String(own.privateKey.export({ type: format as "pkcs8", format: "pem" })), certificate)).toBe(true);
-    expect(isKeyOf(String(other.privateKey.export({ type: format as "pkcs8", format: "pem" })), certificate)).toBe(
-      false,
-    );
+    expect(isKeyOf(own.privateKey.export({ type: format as "pkcs8", format: "pem" }), certificate)).toBe(true);
+    expect(isKeyOf(other.privateKey.export({ type: format as "pkcs8", format: "pem" }), certificate)).toBe(false);
   }
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   advance,
@@ -121,8 +121,8 @@ describe("histories", () => {
     expect(digest(replay(record(world)))).toBe(digest(world));
   });
 
-  test("a recording run again gives the same digest, whatever was done", () => {
-    fc.assert(
+  test("a recording run again gives the same digest, whatever was done", async () => {
+    await fc.assert(
       fc.property(fc.array(actions, { maxLength: 6 }), (list) => {
         const world = list.reduce((next, action) => action(next), fresh);
         expect(digest(replay(record(world)))).toBe(digest(world));

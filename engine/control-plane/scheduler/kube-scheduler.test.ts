@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Node, Pod } from "../../api/generated/types.ts";
 import { keyOf, type KubernetesObject } from "../../api/object.ts";
@@ -283,10 +283,10 @@ test("pods of other schedulers and gated pods are left alone", () => {
   expect(bench.requests).toEqual([]);
 });
 
-test("whatever nodes and pods there are, no node is overcommitted, and who waits fits nowhere", () => {
+test("whatever nodes and pods there are, no node is overcommitted, and who waits fits nowhere", async () => {
   const cpus = fc.array(fc.integer({ min: 1, max: 8 }), { minLength: 1, maxLength: 6 });
   const wishes = fc.array(fc.integer({ min: 100, max: 4000 }), { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(cpus, wishes, fc.nat(1000), (nodes, pods, seed) => {
       const bench = new Bench(seed);
       for (const [index, cpu] of nodes.entries()) bench.put("nodes", node(`n${index}`, String(cpu)));

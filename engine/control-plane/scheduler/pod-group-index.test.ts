@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { forEach } from "../../foundations/kernel/sorted-map.ts";
 import { podInfoOf } from "./pod-info.ts";
@@ -29,14 +29,14 @@ function known({ groups }: Snapshot): Record<string, Record<number, number>> {
   return found;
 }
 
-test("the snapshot knows where the pods of each group are, as pods and nodes come and go", () => {
+test("the snapshot knows where the pods of each group are, as pods and nodes come and go", async () => {
   const place = fc.record({
     node: fc.constantFrom("a", "b", "c"),
     pod: fc.integer({ min: 0, max: 5 }),
     app: fc.constantFrom("web", "api"),
     change: fc.constantFrom("add", "remove", "node"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(place, { maxLength: 40 }), (changes) => {
       let snapshot = changeNodes(emptySnapshot, new Map(nodes.map((node) => [node.metadata.name, node])));
       for (const { node: name, pod, app, change } of changes) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { forEachDifference } from "./difference.ts";
 import { fromEntries, get, keys, remove, set, type SortedMap } from "./sorted-map.ts";
@@ -30,8 +30,8 @@ function differencesKeyByKey(before: Numbers, after: Numbers): readonly Differen
     .filter(([, old, next]) => old !== next);
 }
 
-test("it finds what differs between two versions of a map, and nothing else", () => {
-  fc.assert(
+test("it finds what differs between two versions of a map, and nothing else", async () => {
+  await fc.assert(
     fc.property(edits, edits, edits, (common, ones, others) => {
       const map = edited(null, common);
       const one = edited(map, ones);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { digestOf } from "./digest.ts";
 import { pause, restart, resume, stop, withRule } from "./faults.ts";
@@ -71,8 +71,8 @@ const seeds = fc.integer({ min: 0, max: 0xffffffff });
 const counts = fc.integer({ min: 0, max: 80 });
 
 describe("the laws of the kernel", () => {
-  test("the same seed and the same inputs give the same world", () => {
-    fc.assert(
+  test("the same seed and the same inputs give the same world", async () => {
+    await fc.assert(
       fc.property(seeds, counts, (seed, hops) => {
         expect(digestOf(run(started(seed, hops), 200))).toBe(digestOf(run(started(seed, hops), 200)));
       }),
@@ -83,8 +83,8 @@ describe("the laws of the kernel", () => {
     expect(digestOf(run(started(1, 60), 200).trace)).not.toBe(digestOf(run(started(2, 60), 200).trace));
   });
 
-  test("going on from a kept world is the same as never having stopped", () => {
-    fc.assert(
+  test("going on from a kept world is the same as never having stopped", async () => {
+    await fc.assert(
       fc.property(seeds, counts, counts, (seed, first, second) => {
         const kept = run(started(seed, 60), first);
         expect(digestOf(run(kept, second))).toBe(digestOf(run(started(seed, 60), first + second)));
@@ -92,8 +92,8 @@ describe("the laws of the kernel", () => {
     );
   });
 
-  test("a fork never changes its parent", () => {
-    fc.assert(
+  test("a fork never changes its parent", async () => {
+    await fc.assert(
       fc.property(seeds, counts, (seed, steps) => {
         const parent = run(started(seed, 60), steps);
         const before = digestOf(parent);
@@ -103,8 +103,8 @@ describe("the laws of the kernel", () => {
     );
   });
 
-  test("one more component that draws chance does not change what the others draw", () => {
-    fc.assert(
+  test("one more component that draws chance does not change what the others draw", async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const wider = post(bornWorld(seed, ["x/w", ...names]), {
           from: "outside",
@@ -119,8 +119,8 @@ describe("the laws of the kernel", () => {
     );
   });
 
-  test("time never runs backwards", () => {
-    fc.assert(
+  test("time never runs backwards", async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         let world = started(seed, 60);
         for (let step = 0; step < 150; step++) {

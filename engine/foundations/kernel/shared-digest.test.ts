@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sharedDigestOf } from "./shared-digest.ts";
 import { fromEntries } from "./sorted-map.ts";
 
 const trees = fc.array(fc.tuple(fc.integer({ min: 0, max: 30 }), fc.jsonValue()), { maxLength: 30 });
 
-test("a copy has the digest of its original, however much the original shares", () => {
-  fc.assert(
+test("a copy has the digest of its original, however much the original shares", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const sharing = { one: value, other: [value, { again: value }] };
       expect(sharedDigestOf(structuredClone(sharing))).toBe(sharedDigestOf(sharing));
@@ -15,8 +15,8 @@ test("a copy has the digest of its original, however much the original shares", 
   );
 });
 
-test("a sorted map has the digest of its entries, whatever its shape", () => {
-  fc.assert(
+test("a sorted map has the digest of its entries, whatever its shape", async () => {
+  await fc.assert(
     fc.property(trees, (entries) => {
       const last = [...new Map(entries)];
       expect(sharedDigestOf(fromEntries(last.toReversed()))).toBe(sharedDigestOf(fromEntries(entries)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   firstInRange,
@@ -25,8 +25,8 @@ function heightIsRight(map: SortedMap<number, number>): boolean {
   return isBalanced && heightIsRight(map.left) && heightIsRight(map.right);
 }
 
-test("it holds what a Map holds, in the order of the keys, and stays balanced", () => {
-  fc.assert(
+test("it holds what a Map holds, in the order of the keys, and stays balanced", async () => {
+  await fc.assert(
     fc.property(edits, (list) => {
       let map: SortedMap<number, number> = null;
       const model = new Map<number, number>();
@@ -44,10 +44,10 @@ test("it holds what a Map holds, in the order of the keys, and stays balanced", 
   );
 });
 
-test("what differs between two maps is found", () => {
+test("what differs between two maps is found", async () => {
   const built = (list: readonly (readonly [boolean, number, number])[], from: SortedMap<number, number>) =>
     list.reduce((map, [isRemoval, key, value]) => (isRemoval ? remove(map, key) : set(map, key, value)), from);
-  fc.assert(
+  await fc.assert(
     fc.property(edits, edits, (first, then) => {
       const before = built(first, null);
       const after = built(then, before);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { uint32At } from "../../foundations/kernel/prng.ts";
 import type { Answers } from "../stack/exchange.ts";
@@ -44,8 +44,8 @@ function oneByOne(run: Run): { readonly failed: number; readonly last: number | 
   return { failed, last };
 }
 
-test("a flow counts exactly what its single requests would", () => {
-  fc.assert(
+test("a flow counts exactly what its single requests would", async () => {
+  await fc.assert(
     fc.property(fc.array(answers, { maxLength: 4 }), fc.nat(500), fc.integer(), (given, count, choice) => {
       const run = runOf(0, count, given, choice);
       const tally = settle(nothing, run);
@@ -56,8 +56,8 @@ test("a flow counts exactly what its single requests would", () => {
   );
 });
 
-test("a flow may be settled in any pieces", () => {
-  fc.assert(
+test("a flow may be settled in any pieces", async () => {
+  await fc.assert(
     fc.property(fc.array(answers, { maxLength: 4 }), fc.nat(300), fc.nat(300), (given, one, other) => {
       const choice = 77;
       const whole = settle(nothing, runOf(0, one + other, given, choice));

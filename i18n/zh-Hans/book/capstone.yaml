@@ -207,7 +207,7 @@ harden-it/figure1.alt:
   linted: vbhqvs
   text: NetworkPolicy 限制谁能访问 Pod。安全上下文和只读文件系统限制入侵者在里面能做什么。不挂载令牌，再加上网络策略，限制了入侵者下一步能去哪里。
 harden-it/figure1.rows.0.label:
-  source: 35e636
+  source: '35e636'
   linted: ttk8oo
   text: 入口
 harden-it/figure1.rows.0.fields.0.note:

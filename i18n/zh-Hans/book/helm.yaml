@@ -53,7 +53,7 @@ install-a-chart/figure1.boxes.values.label:
 install-a-chart/figure1.boxes.values.note:
   source: s6r1x3
   linted: cgodpp
-  text: '-f 和 --set'
+  text: -f 和 --set
 install-a-chart/figure1.boxes.helm.label:
   source: oedgf2
   linted: q7jfzk

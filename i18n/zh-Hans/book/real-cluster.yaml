@@ -111,7 +111,7 @@ lacks/figure1.rows.1.fields.2.label:
   linted: f30jkf
   text: 插件
 lacks/figure1.rows.2.label:
-  source: 6e9781
+  source: '6e9781'
   linted: l0v8ku
   text: kind 运行的
 lacks/figure1.rows.2.fields.0.label:

@@ -9,7 +9,7 @@ unknownChoice:
 notSeconds:
   source: 22z0k1
   linted: mb31c8
-  text: '--start-seconds 必须是 0 到 {max} 之间的数，不能是“{text}”'
+  text: --start-seconds 必须是 0 到 {max} 之间的数，不能是“{text}”
 stdinTwice:
   source: 3847y7
   linted: 4y93eu
@@ -21,7 +21,7 @@ noPatchSaved:
 notExportDirectory:
   source: j4rnnj
   linted: by3j7o
-  text: '--export-patch 需要单独的目录，而这个文件不属于导出的内容；请换一个目录'
+  text: --export-patch 需要单独的目录，而这个文件不属于导出的内容；请换一个目录
 exportEdited:
   source: eh20gy
   linted: we1h7l
@@ -29,7 +29,7 @@ exportEdited:
 reasonAlone:
   source: u1nrdi
   linted: y0gyvu
-  text: '--reason 是 --save-baseline FILE 中新条目的理由，必须与该选项一起使用'
+  text: --reason 是 --save-baseline FILE 中新条目的理由，必须与该选项一起使用
 patchExists:
   source: 983fjo
   linted: h1dwzs
@@ -138,11 +138,11 @@ patchAdvice:
 exportAdvice:
   source: wzo8hr
   linted: xt0shq
-  text: '--export-patch DIR 会把补丁写成 Kustomize 组件，或者 Helm 的 values 或后置渲染器。'
+  text: --export-patch DIR 会把补丁写成 Kustomize 组件，或者 Helm 的 values 或后置渲染器。
 detailsAdvice:
   source: 1d7pfr
   linted: 0m8lhc
-  text: '--details 会列出每个工作负载的结果和补丁，--workload NAME 只演练其中一个。'
+  text: --details 会列出每个工作负载的结果和补丁，--workload NAME 只演练其中一个。
 more:
   source: mtgsgm
   linted: xq2tut

@@ -59,11 +59,11 @@ editedRecord:
 seedNeedsDraw:
   source: piq4wr
   linted: o7stsc
-  text: '--seed 用来抽取故障演练和试卷，需要 incident/level-1 或 paper/cka 这样的 ID'
+  text: --seed 用来抽取故障演练和试卷，需要 incident/level-1 或 paper/cka 这样的 ID
 learnerNeedsIncident:
   source: vr609k
   linted: 5k7cbi
-  text: '--learner 需要故障演练或试卷的目录'
+  text: --learner 需要故障演练或试卷的目录
 misspeltLab:
   source: gg88uj
   linted: epaoo2
@@ -285,11 +285,11 @@ noModel:
 nothingToSet:
   source: l7lmyn
   linted: uuj0wy
-  text: '--set {setting}：这个实验没有时序，因此没有可设置的值'
+  text: --set {setting}：这个实验没有时序，因此没有可设置的值
 unknownSetting:
   source: pmrmhx
   linted: nmmh7k
-  text: '--set {setting}：应为 {known}'
+  text: --set {setting}：应为 {known}
 neverDiffer:
   source: bmu8sx
   linted: wuvypx
@@ -313,7 +313,7 @@ seconds:
 noServedTrace:
   source: xuucr7
   linted: 1nx8fs
-  text: '--server：以服务方式运行的集群不提供追踪记录，请改用 --recording'
+  text: --server：以服务方式运行的集群不提供追踪记录，请改用 --recording
 notInTrace:
   source: 2nu2z1
   linted: hdeq42
@@ -338,7 +338,7 @@ noBuiltSite:
 notOwnAddress:
   source: suddoo
   linted: plvc9d
-  text: '--host：应为 0.0.0.0 或本机的 IP 地址，实际为“{host}”'
+  text: --host：应为 0.0.0.0 或本机的 IP 地址，实际为“{host}”
 cannotListen:
   source: piydwc
   linted: 87jxnm
@@ -417,7 +417,7 @@ otherResult:
 serveSpeed:
   source: e5e8gi
   linted: fqvxy1
-  text: '--speed：应为 0 到 {max} 之间的数字或 max，实际为“{text}”'
+  text: --speed：应为 0 到 {max} 之间的数字或 max，实际为“{text}”
 portInUse:
   source: 6f1h6y
   linted: 03cfkg
@@ -456,19 +456,19 @@ setUpFailed:
 shellSpeed:
   source: t9h73q
   linted: jp9cix
-  text: '--speed：应为 1 到 1000 之间的数字，实际为“{speed}”'
+  text: --speed：应为 1 到 1000 之间的数字，实际为“{speed}”
 shellCluster:
   source: ox6tva
   linted: s3xku8
-  text: '--cluster：应为 bare 或模拟器支持的版本（例如 v1.35.6），实际为“{name}”'
+  text: --cluster：应为 bare 或模拟器支持的版本（例如 v1.35.6），实际为“{name}”
 clusterOrLab:
   source: 62ecaj
   linted: xw3csn
-  text: '--cluster 和 --lab 只能指定一个'
+  text: --cluster 和 --lab 只能指定一个
 labsNeedLab:
   source: pitz87
   linted: dfz1i4
-  text: '--labs 需要与 --lab custom/NAME 一起使用'
+  text: --labs 需要与 --lab custom/NAME 一起使用
 shellNoWork:
   source: gvugdh
   linted: 05uw9z
@@ -484,27 +484,27 @@ shellAnswerOptions:
 stepNeedsCheck:
   source: q6t3wc
   linted: 3m4ybo
-  text: '--run 和 --at 需要与 --check 一起使用'
+  text: --run 和 --at 需要与 --check 一起使用
 stepNoRuns:
   source: pc6yqn
   linted: lspf7s
-  text: '--check：{id} 只有问答题，没有可进入的测试'
+  text: --check：{id} 只有问答题，没有可进入的测试
 stepUnknownCheck:
   source: q5jrkp
   linted: sbcy5f
-  text: '--check：应为 {known} 之一，实际为“{check}”'
+  text: --check：应为 {known} 之一，实际为“{check}”
 stepUnknownParameter:
   source: ohbl27
   linted: 3vxhny
-  text: '--run：“{pair}”不是这项检查的测试参数。请从评分结果中复制该选项，或省略它'
+  text: --run：“{pair}”不是这项检查的测试参数。请从评分结果中复制该选项，或省略它
 stepSeconds:
   source: 6gw4wn
   linted: hrxvva
-  text: '--at：应为秒数，实际为“{text}”'
+  text: --at：应为秒数，实际为“{text}”
 stepTooLate:
   source: rfu5yy
   linted: thlrt7
-  text: '--at：检查在 {count} 秒后已有结论。要继续往后，请在 shell 中使用 `sleep`'
+  text: --at：检查在 {count} 秒后已有结论。要继续往后，请在 shell 中使用 `sleep`
 stepNotApplied:
   source: p6hdrd
   linted: yv18yr
@@ -560,7 +560,7 @@ shellRecords:
 filesNeedOwnCluster:
   source: mdhy9i
   linted: s7v2mp
-  text: '--files 不能与模拟试卷一起使用'
+  text: --files 不能与模拟试卷一起使用
 shellHasCopy:
   source: 96hqp7
   linted: 4bz4ud
@@ -589,7 +589,7 @@ replacedFiles:
 excludesLab:
   source: 3qn7r1
   linted: 3fmx1g
-  text: '--{flag} 和 --lab 不能同时使用'
+  text: --{flag} 和 --lab 不能同时使用
 noCurrentContext:
   source: esfwvc
   linted: h3425f
@@ -630,7 +630,7 @@ wholeQuiz:
 needsAssignment:
   source: y1uqe2
   linted: fjv9qx
-  text: '--hide-answers、--with-keys、--seed-per-learner 和 --weight 需要与 --assignment 一起使用'
+  text: --hide-answers、--with-keys、--seed-per-learner 和 --weight 需要与 --assignment 一起使用
 existsAlready:
   source: 91s6at
   linted: 89dmuf
@@ -851,15 +851,15 @@ copiesDiffer:
 learnerAlone:
   source: k4wxqa
   linted: d8d1sx
-  text: '--learner 不能与 --class、--roster 或 --shard 同时使用'
+  text: --learner 不能与 --class、--roster 或 --shard 同时使用
 encodingNeedsRoster:
   source: gnaiop
   linted: 4nszxr
-  text: '--roster-encoding 需要与 --roster 一起使用'
+  text: --roster-encoding 需要与 --roster 一起使用
 invalidShard:
   source: ipwue4
   linted: 6r3hpn
-  text: '--shard：应为 I/N，其中 I 在 1 到 N 之间，例如 2/4；实际为“{text}”'
+  text: --shard：应为 I/N，其中 I 在 1 到 N 之间，例如 2/4；实际为“{text}”
 invalidSeeds:
   source: f1gweo
   linted: 2nvok6
@@ -867,7 +867,7 @@ invalidSeeds:
 oneClass:
   source: kybgu6
   linted: rs3lhe
-  text: '--class、--roster 和 --shard 只接受一个班级目录'
+  text: --class、--roster 和 --shard 只接受一个班级目录
 notOnRoster:
   source: s7pjy2
   linted: tw31dh
@@ -927,7 +927,7 @@ outsideObject:
 labNeedsSimulation:
   source: 11k1y7
   linted: krjgv7
-  text: '--kubeconfig：{id} 需要模拟集群。{reason}'
+  text: --kubeconfig：{id} 需要模拟集群。{reason}
 checksNeedSimulation:
   source: e8q1q3
   linted: 2zfwv7
@@ -936,7 +936,7 @@ checksNeedSimulation:
 commandsNeedSimulation:
   source: a9apil
   linted: 44j85r
-  text: '--kubeconfig：输入的命令只能在模拟集群中运行'
+  text: --kubeconfig：输入的命令只能在模拟集群中运行
 interrupted:
   source: 2rndh0
   linted: 2rrl9s
@@ -1005,7 +1005,7 @@ rosterEncoding:
 unknownEncoding:
   source: hgeca6
   linted: 86gahu
-  text: '--roster-encoding：未知编码“{label}”，应为 windows-1252、gbk 之类的名称'
+  text: --roster-encoding：未知编码“{label}”，应为 windows-1252、gbk 之类的名称
 rosterEmpty:
   source: 7vdyro
   linted: irp62y
@@ -1047,7 +1047,7 @@ stopped:
 oneOutput:
   source: myupl9
   linted: 75ifa2
-  text: '--output 只适用于单份报告，多份报告请用 --reporter NAME=FILE'
+  text: --output 只适用于单份报告，多份报告请用 --reporter NAME=FILE
 unknownReporter:
   source: l4fc7k
   linted: 3if57q
@@ -1055,23 +1055,23 @@ unknownReporter:
 needsCanvasRoster:
   source: ew4ag4
   linted: uw6756
-  text: '--reporter canvas 需要用 --roster 指定从 Canvas 导出的成绩册'
+  text: --reporter canvas 需要用 --roster 指定从 Canvas 导出的成绩册
 needsMoodleRoster:
   source: ydvju2
   linted: oj9wll
-  text: '--reporter moodle 需要用 --roster 指定这份作业在 Moodle 中的评分表'
+  text: --reporter moodle 需要用 --roster 指定这份作业在 Moodle 中的评分表
 needsMoodleReporter:
   source: 356c7t
   linted: 3ss5dt
-  text: '--moodle-comments 需要与 --reporter moodle 一起使用'
+  text: --moodle-comments 需要与 --reporter moodle 一起使用
 needsLmsReporter:
   source: kv3402
   linted: gel5lt
-  text: '--zero-missing 和 --lower-grades 需要与 --reporter canvas 或 --reporter moodle 一起使用'
+  text: --zero-missing 和 --lower-grades 需要与 --reporter canvas 或 --reporter moodle 一起使用
 needsCsvOrJson:
   source: h5bvo6
   linted: xktypg
-  text: '--subtotals 需要配合 --reporter csv 或 --reporter json 使用。全班汇总表和任务摘要总是带有小计'
+  text: --subtotals 需要配合 --reporter csv 或 --reporter json 使用。全班汇总表和任务摘要总是带有小计
 needsMoodleColumn:
   source: dup01h
   linted: yqlpve
@@ -1083,11 +1083,11 @@ feedbackNeedsDirectory:
 invalidWeight:
   source: njpg2y
   linted: fdng47
-  text: '--weight：应为 ID=POINTS，分数介于 0 到 {max} 之间，最多两位小数；实际为“{text}”'
+  text: --weight：应为 ID=POINTS，分数介于 0 到 {max} 之间，最多两位小数；实际为“{text}”
 unknownWeight:
   source: fk6asd
   linted: 124uw2
-  text: '--weight：“{name}”不对应以下任何一项：{known}'
+  text: --weight：“{name}”不对应以下任何一项：{known}
 badLockWeight:
   source: i3kziq
   linted: f9d3gf
@@ -1095,7 +1095,7 @@ badLockWeight:
 needsCanvasReporter:
   source: nj9aym
   linted: ds4vsy
-  text: '--canvas-assignment 需要与 --reporter canvas 一起使用'
+  text: --canvas-assignment 需要与 --reporter canvas 一起使用
 newCanvasAssignment:
   source: 7el9n6
   linted: 9a4z92
@@ -1159,7 +1159,7 @@ scaledPoints:
 builtInOnly:
   source: cz6gvt
   linted: r64qow
-  text: '--mutants、--repeat 和 --digests 只适用于内置实验，不能与 --labs 同时使用'
+  text: --mutants、--repeat 和 --digests 只适用于内置实验，不能与 --labs 同时使用
 unknownApplication:
   source: akzr33
   linted: 78dxv0
@@ -1167,11 +1167,11 @@ unknownApplication:
 notVerifyOutput:
   source: kuyogc
   linted: x439tu
-  text: '--from：应为 `workbook verify --mutants --json` 的输出'
+  text: --from：应为 `workbook verify --mutants --json` 的输出
 fromNotJson:
   source: sy5nj4
   linted: oqmgmx
-  text: '--from：不是 JSON'
+  text: --from：不是 JSON
 noLabDefinition:
   source: myh3pe
   linted: hcqyes
@@ -1231,7 +1231,7 @@ newUsage:
 unknownExample:
   source: w1ua0b
   linted: nly1zs
-  text: '--example：应为 {known} 之一，实际为“{example}”'
+  text: --example：应为 {known} 之一，实际为“{example}”
 wroteLab:
   source: r0ozae
   linted: f1u7a9

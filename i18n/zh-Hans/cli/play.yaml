@@ -13,7 +13,7 @@ nothingToPlay:
 listWithoutJson:
   source: 5yluij
   linted: 443vs1
-  text: '--json 列出的是本书的内容。要获取某个目录的成绩，请用 "workbook grade DIR --reporter json"'
+  text: --json 列出的是本书的内容。要获取某个目录的成绩，请用 "workbook grade DIR --reporter json"
 place:
   source: kkxgpn
   linted: vup0qx
@@ -229,7 +229,7 @@ hasUnsavedWork:
 nothingToSave:
   source: ih1th9
   linted: p2mq1m
-  text: '--save 需要实验、项目、故障演练或试卷的目录。它不能与 --check 一起使用；对于用命令作答的实验，只能与 --labs 一起使用'
+  text: --save 需要实验、项目、故障演练或试卷的目录。它不能与 --check 一起使用；对于用命令作答的实验，只能与 --labs 一起使用
 stopped:
   source: jcy1di
   linted: c4nvte

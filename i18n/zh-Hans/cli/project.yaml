@@ -40,7 +40,7 @@ privateCheckpoint:
 stageNeedsProject:
   source: wd4d5j
   linted: zwxrzp
-  text: '--stage 要求恰好给出一个项目的 id'
+  text: --stage 要求恰好给出一个项目的 id
 oneDirectory:
   source: u45guf
   linted: 5g08yy
@@ -48,7 +48,7 @@ oneDirectory:
 oneSource:
   source: wrvv3g
   linted: s4g5x6
-  text: '--stage、--saved 和 --from 不能同时使用'
+  text: --stage、--saved 和 --from 不能同时使用
 notAProject:
   source: 9ge6nn
   linted: wjje1y
@@ -108,7 +108,7 @@ nothingSaved:
 unknownSet:
   source: w76pxs
   linted: hx5407
-  text: '--saved 必须是以下编号之一：{known}'
+  text: --saved 必须是以下编号之一：{known}
 notOneDownload:
   source: 2fkkr9
   linted: hqapnc
@@ -172,7 +172,7 @@ keptFirst:
 yearAlone:
   source: 22n6rx
   linted: yt6rhh
-  text: '--year 只接受一个项目目录，且只能用于模拟集群和默认报告'
+  text: --year 只接受一个项目目录，且只能用于模拟集群和默认报告
 noYear:
   source: 1u2yr0
   linted: eix0sj

@@ -5,11 +5,11 @@ timeline:
 hoursBefore:
   source: 7qe9r9
   linted: mh2664
-  text: '-{hours} 小时'
+  text: -{hours} 小时
 daysBefore:
   source: hahy10
   linted: d8wsuq
-  text: '-{days} 天'
+  text: -{days} 天
 timeToRepair:
   source: elij2h
   linted: cv1s2v

@@ -268,7 +268,7 @@ messages.unanswered.next:
   text: 填入你预计的结果，猜一个也行，之后还可以修改。
 messages.incomplete.expected:
   source: pf910y
-  linted: 98e447
+  linted: '98e447'
   text: 每一项都已作答
 messages.incomplete.observed:
   source: ugp255

@@ -393,7 +393,7 @@ limits-bite/messages.shares/requests-cap.observed:
   linted: f4562g
   text: 答对 {right} 项；你对“{row}”的答案：{answered}
 limits-bite/messages.shares/requests-cap.next:
-  source: 88e907
+  source: '88e907'
   linted: nzkn3r
   text: 请求值不是上限。剩余的 CPU 时间也要分给用得上的容器。
 limits-bite/messages.shares/equal.expected:

@@ -957,7 +957,7 @@ quiz.reply-seen.explanations.back:
   text: 服务端回了包，客户端却还在重发 SYN，说明回包丢在了回程上。
 quiz.reply-seen.explanations.there:
   source: mj2q9p
-  linted: 2e5405
+  linted: '2e5405'
   text: 请求已经到达服务端，否则不会有第二行。
 quiz.reply-seen.explanations.port:
   source: jwbovv

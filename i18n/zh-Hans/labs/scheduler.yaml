@@ -324,7 +324,7 @@ filter-table/checks.same-shop.title:
   linted: 5j5lsa
   text: shop 的节点选择器、副本数、镜像、资源请求和主机端口保持不变
 filter-table/checks.same-shop.proves:
-  source: 48e757
+  source: '48e757'
   linted: icyvub
   text: 只需修改调度规则就够了。
 filter-table/messages.runs-on-b/zone.expected:
@@ -1036,7 +1036,7 @@ score-table/checks.same-web.title:
   linted: zozyf4
   text: web 的副本数、镜像和资源请求保持不变
 score-table/checks.same-web.proves:
-  source: 48e757
+  source: '48e757'
   linted: icyvub
   text: 只需修改调度规则就够了。
 score-table/messages.fit-a.observed:

@@ -1,5 +1,5 @@
 import { type Quiz, quizzes } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { damageToAnswer } from "../../../test/cli/answer-damage.ts";
 import { answerField } from "./quiz-file.ts";
@@ -79,7 +79,7 @@ test.each([
   });
 });
 
-test("in every quiz, damage to one answer leaves the others as they were", () => {
+test("in every quiz, damage to one answer leaves the others as they were", async () => {
   const questions = quizzes.flatMap((quiz) => quiz.items.map((item) => ({ quiz, item })));
   const property = fc.property(fc.nat(questions.length - 1), damageToAnswer, (index, damage) => {
     const { quiz, item } = questions[index]!;
@@ -92,5 +92,5 @@ test("in every quiz, damage to one answer leaves the others as they were", () =>
     expect(Object.keys(intact)).toHaveLength(quiz.items.length);
     expect(othersAfter(damage)).toEqual(intact);
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });

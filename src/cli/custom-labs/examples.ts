@@ -12,14 +12,12 @@ export const PACKED_EXAMPLES = "dist/examples";
 /** The directories of the built-in labs without code, by id. A custom lab cannot have subdirectories in `start/`. */
 export function builtInExamples(): readonly (readonly [id: string, directory: string])[] {
   const isPacked = !existsSync(join(ROOT, "labs/chapters"));
-  return (
-    labs
-      .filter(({ files, stage }) => stage === undefined && files.every(({ path }) => !path.includes("/")))
-      // Of two labs with one name, the later is copied, which must not be a level.
-      .toSorted((one, other) => Number(other.level !== undefined) - Number(one.level !== undefined))
-      .map(({ id }) => [id, join(ROOT, isPacked ? PACKED_EXAMPLES : "labs/chapters", id)] as const)
-      .filter(([, directory]) => existsSync(directory) && !existsSync(join(directory, "checks.ts")))
-  );
+  return labs
+    .filter(({ files, stage }) => stage === undefined && files.every(({ path }) => !path.includes("/")))
+    // Of two labs with one name, the later is copied, which must not be a level.
+    .toSorted((one, other) => Number(other.level !== undefined) - Number(one.level !== undefined))
+    .map(({ id }) => [id, join(ROOT, isPacked ? PACKED_EXAMPLES : "labs/chapters", id)] as const)
+    .filter(([, directory]) => existsSync(directory) && !existsSync(join(directory, "checks.ts")));
 }
 
 /** The directory of each example, by its name. */

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { isProduced, quizzes } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test, vi } from "vitest";
 import { damageToAnswer } from "../../../test/cli/answer-damage.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
@@ -55,7 +55,7 @@ async function graded(files: Files): Promise<GradeDocument> {
 
 test("damage to one typed answer never changes another's points", async () => {
   const typed = fc.constantFrom(...quiz.items.filter(isProduced));
-  const property = fc.asyncProperty(typed, damageToAnswer, async (item, damage) => {
+  const property = fc.property(typed, damageToAnswer, async (item, damage) => {
     const { labs } = await graded(quizWith(SOLVED.replace(answerField(quiz, item, true), (field) => damage(field))));
     expect(labs[0]?.checks.filter(({ id, points }) => id !== item.id && points === 1)).toHaveLength(ALL - 1);
   });

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isRetired, titleOf, words } from "@workbook/labs";
+import { titleOf, words } from "@workbook/labs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { openLiveLab } from "../../../test/labs/live-lab.ts";
@@ -73,7 +73,7 @@ afterEach(() => {
 test("start tells a learner the first level and the command, and a teacher how to grade", async () => {
   const { out } = await typed(`start ${SERIES} mine`);
   expect(out).toContain(titleOf(levels[0]!.id));
-  expect(out).toMatch(/^Wrote \d levels.*\n.*optional.*\n.*workbook play mine\n$/);
+  expect(out).toMatch(/^Wrote \d levels.*\n.*workbook play mine\n$/);
   expect(read("mine/README.md")).toMatch(/^# .*\n\n.*workbook play.*\n\n/);
   expect((await typed(`start ${SERIES} --assignment week`)).out).toContain("workbook grade week\n");
 });
@@ -95,11 +95,9 @@ test("list, next and hint follow the files, in playing order, also without a loc
   expect((await typed(`hint s/${id}`)).out).toMatch(/Hint 1 of \d: [^]*--number 2/);
 });
 
-test("optional labs and quizzes are skipped, and neither a hint nor a reset gives a hidden answer", async () => {
+test("neither a hint nor a reset gives a hidden answer", async () => {
   await typed("start probes --assignment week --hide-answers");
   const played = openCourse(["week"], {}, terminal).levels;
-  expect(read("week/workbook.lock.json")).toContain('"optional"');
-  expect(played.filter(({ lab }) => isRetired(lab.id))).toEqual([]);
   const { lab } = played.find((level) => level.lab.predictions.length > 0)!;
   const count = read(`week/${lab.id}/hints.md`).match(/^## /gm)?.length;
   expect((await typed(`hint week/${lab.id} --number 9`)).out.match(/^Hint /gm)).toHaveLength(count!);

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import addFormats from "ajv-formats";
 import Ajv04 from "ajv-draft-04";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { validateXML } from "xmllint-wasm";
 import {
@@ -259,9 +259,9 @@ describe("JUnit", () => {
 });
 
 describe("GitHub", () => {
-  test("whatever is written, a line is one command of ours", () => {
+  test("whatever is written, a line is one command of ours", async () => {
     const texts = fc.oneof(fc.constantFrom(...nasty), fc.string({ unit: "binary" }));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const lines = github(hostile(text))
           .trimEnd()

@@ -80,7 +80,8 @@ export function reportsOf(
   return named.map(({ name, file }) => {
     if (name === FEEDBACK) return { isForPrograms: false, write: feedbackFiles(file, terminal) };
     const gradebook = gradebooks.get(name);
-    if (gradebook !== undefined) return importReport(gradebook(importOptionsOf(lms), terminal), { name, file }, terminal);
+    if (gradebook !== undefined)
+      return importReport(gradebook(importOptionsOf(lms), terminal), { name, file }, terminal);
     const reporter: Reporter | undefined = Object.hasOwn(reporters, name)
       ? ((hasSubtotals ? withSubtotals.get(name) : undefined) ?? reporters[name])
       : undefined;
@@ -97,7 +98,11 @@ export function reportsOf(
   });
 }
 
-function importReport(render: (document: GradeDocument) => ImportFile, named: NamedReporter, terminal: Terminal): Report {
+function importReport(
+  render: (document: GradeDocument) => ImportFile,
+  named: NamedReporter,
+  terminal: Terminal,
+): Report {
   const { file } = named;
   const writeText = writerOf(named, terminal);
   const write = (document: GradeDocument): void => {

@@ -33,5 +33,5 @@ export function credentialsFor({ use, name, groups = [], hosts = [] }: Certifica
     until: now + VALIDITY_DAYS * 24 * HOUR_MILLIS,
   };
   const certificate = issueCertificate(claim, CLUSTER_AUTHORITY);
-  return { certificate, key: privateKey.export({ type: "pkcs8", format: "pem" }).toString() };
+  return { certificate, key: privateKey.export({ type: "pkcs8", format: "pem" }) };
 }

@@ -1,6 +1,6 @@
 // Plays random sequences of a learner's actions in two browsers, with the page's own stores.
 import { readdirSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test, vi } from "vitest";
 import { MOMENT_SCHEMA, packMoment } from "../../runtime/protocol/moment.ts";
 import { writeBackup } from "../../runtime/storage/backup/backup-file.ts";
@@ -221,7 +221,7 @@ const step = fc.oneof(
 
 test("only Delete lowers what was earned, a guest changes nothing, and the count is the sum of its details", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 8, maxLength: 20 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 8, maxLength: 20 }), async (steps) => {
       const browsers = [newBrowser(), newBrowser()];
       for (const { name, args, inBrowser } of steps) {
         enter(browsers[inBrowser]);

@@ -1,5 +1,5 @@
 import type { Answer } from "@workbook/labs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   type AnswerRecord,
@@ -57,24 +57,24 @@ const progress: fc.Arbitrary<Progress> = fc.record({
   completed: fc.subarray(["cni", "etcd"]),
 });
 
-test("what is exported can be imported without loss", () => {
-  fc.assert(
+test("what is exported can be imported without loss", async () => {
+  await fc.assert(
     fc.property(progress, (one) => {
       expect(readProgress(JSON.stringify(one))).toEqual({ kind: "read", progress: one, lost: [], isUpgraded: false });
     }),
   );
 });
 
-test("merging does not depend on the order", () => {
-  fc.assert(
+test("merging does not depend on the order", async () => {
+  await fc.assert(
     fc.property(progress, progress, progress, (one, other, third) => {
       expect(mergeProgress(mergeProgress(one, other), third)).toEqual(mergeProgress(mergeProgress(third, other), one));
     }),
   );
 });
 
-test("merging twice changes nothing", () => {
-  fc.assert(
+test("merging twice changes nothing", async () => {
+  await fc.assert(
     fc.property(progress, progress, (one, other) => {
       const merged = mergeProgress(one, other);
       expect(mergeProgress(merged, other)).toEqual(merged);

@@ -101,20 +101,18 @@ function entriesIn(html: string): readonly object[] {
 
 /** Pagefind links only to headings, so a glossary's term becomes one. The source notes' name for a chapter is no part of its title. */
 function forIndex(html: string): string {
-  return (
-    html
-      .replace(/(<span [^>]*data-source-notes[^>]*>[^<]*<\/span>)<\/h1>/, "</h1><p>$1</p>")
-      .replace(/<div [^>]*class="?source-note.*?<\/div>/gs, (note) => note.replace(/<(?:p|li)>/g, `$&${NOTE_MARK} `))
-      .replace(/<span [^>]*data-source-notes[^>]*>/g, `$& ${NOTE_MARK} `)
-      .replace(/<strong><span><span class="?term\b.*?<\/strong>/gs, `${TERM_START}$&${TERM_END}`)
-      .replace(/<dt (id=[^>]+)>(.*?)(?:<\/dt>)?(?=<dd)/g, "<h6 $1>$2</h6>")
-      // Pagefind skips labels, but the points of an interview answer are the labels of their checkboxes.
-      .replace(/<li><label>(.*?)<\/label>/g, "<li>$1")
-      // Minified HTML does not close these, so a selector would also exclude what follows them.
-      .replace(/<dt>[^<]*|<thead>.*?(?=<tbody)|<p class="?claim-line.*?(?=<(?!\/?(?:a|span)\b|!))/g, "")
-      .replace(/<(?:p|li|dd|pre)(?: [^>]*)?>|<tr(?: [^>]*)?><t[dh][^>]*>|<\/h[1-6]>/g, `$& ${PASSAGE_BREAK} `)
-      .replace(/(?<!<tr[^>]*>)<t[dh](?: [^>]*)?>/g, `$& ${CELL_BREAK} `)
-      .replace(/<div class="?token-line[^>]*>(.*?)<br\/?><\/div>/g, "$1 ")
-      .replace(/>[^<]+/g, toIndexed)
-  );
+  return html
+    .replace(/(<span [^>]*data-source-notes[^>]*>[^<]*<\/span>)<\/h1>/, "</h1><p>$1</p>")
+    .replace(/<div [^>]*class="?source-note.*?<\/div>/gs, (note) => note.replace(/<(?:p|li)>/g, `$&${NOTE_MARK} `))
+    .replace(/<span [^>]*data-source-notes[^>]*>/g, `$& ${NOTE_MARK} `)
+    .replace(/<strong><span><span class="?term\b.*?<\/strong>/gs, `${TERM_START}$&${TERM_END}`)
+    .replace(/<dt (id=[^>]+)>(.*?)(?:<\/dt>)?(?=<dd)/g, "<h6 $1>$2</h6>")
+    // Pagefind skips labels, but the points of an interview answer are the labels of their checkboxes.
+    .replace(/<li><label>(.*?)<\/label>/g, "<li>$1")
+    // Minified HTML does not close these, so a selector would also exclude what follows them.
+    .replace(/<dt>[^<]*|<thead>.*?(?=<tbody)|<p class="?claim-line.*?(?=<(?!\/?(?:a|span)\b|!))/g, "")
+    .replace(/<(?:p|li|dd|pre)(?: [^>]*)?>|<tr(?: [^>]*)?><t[dh][^>]*>|<\/h[1-6]>/g, `$& ${PASSAGE_BREAK} `)
+    .replace(/(?<!<tr[^>]*>)<t[dh](?: [^>]*)?>/g, `$& ${CELL_BREAK} `)
+    .replace(/<div class="?token-line[^>]*>(.*?)<br\/?><\/div>/g, "$1 ")
+    .replace(/>[^<]+/g, toIndexed);
 }

@@ -82,36 +82,34 @@ function sortMemberLines(text: string): string {
 
 /** What differs from one run of a real etcd to the next, or between its versions 3.5 and 3.6 by name alone. */
 export function maskOutput(text: string): string {
-  return (
-    text
-      .replaceAll(/[┌┬┐├┼┤└┴┘]/g, "+")
-      .replaceAll("─", "-")
-      .replaceAll("│", "|")
-      .replaceAll(
-        /\{"level":.*\n/g,
-        (line) => `${/"error":"(?:rpc error: )?(.*)"\}/.exec(line)?.[1] ?? /"msg":"(.*?)"/.exec(line)?.[1] ?? ""}\n`,
-      )
-      .replaceAll(/code = DeadlineExceeded desc = .*/g, "code = DeadlineExceeded")
-      .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "TIME")
-      .replaceAll(/\b(?=\w*\d)[0-9a-f]{14,16}\b/g, "ID")
-      .replaceAll(/\b\d{16,20}\b/g, "ID")
-      .replaceAll(/\b3\.[56](\.\d+)?\b/g, "VERSION")
-      .replaceAll(/took = [\d.]+(?:ms|µs|s)/g, "took = T")
-      .replaceAll(/"took":"[\d.]+(?:ms|µs)"/g, '"took":"T"')
-      .replaceAll(/\b[\d.]+ms\b/g, "T")
-      .replaceAll(/\d+(?:\.\d)? [kM]?B\b/g, "SIZE")
-      .replaceAll(/"(dbSize|dbSizeInUse|totalSize|hash|totalKey)":\d+/g, '"$1":N')
-      .replaceAll(/"(DBSize|DBSizeInUse|Size|Hash|Keys)" : \d+/g, '"$1" : N')
-      .replaceAll(/^[0-9a-f]{8}, (\d+), \d+,/gm, "HASH, $1, N,")
-      .replaceAll(/\| [0-9a-f]{8} \| +(\d+) \| +\d+ \|/g, "| HASH | $1 | N |")
-      .replaceAll(/ +\|/g, " |")
-      .replaceAll(/\| +/g, "| ")
-      .replaceAll(/-+\+/g, "-+")
-      .replaceAll(/ +ID\b/g, " ID")
-      .replaceAll(/http:\/\/127\.0\.0\.1:(\d)(\d{4})/g, "http://etcd-$1:$2")
-      // The first leader is random, so only the existence of a leader is compared.
-      .replaceAll(/etcd-\d(:2379(?:, ID, VERSION| \| ID \| VERSION))/g, "etcd-N$1")
-  );
+  return text
+    .replaceAll(/[┌┬┐├┼┤└┴┘]/g, "+")
+    .replaceAll("─", "-")
+    .replaceAll("│", "|")
+    .replaceAll(
+      /\{"level":.*\n/g,
+      (line) => `${/"error":"(?:rpc error: )?(.*)"\}/.exec(line)?.[1] ?? /"msg":"(.*?)"/.exec(line)?.[1] ?? ""}\n`,
+    )
+    .replaceAll(/code = DeadlineExceeded desc = .*/g, "code = DeadlineExceeded")
+    .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "TIME")
+    .replaceAll(/\b(?=\w*\d)[0-9a-f]{14,16}\b/g, "ID")
+    .replaceAll(/\b\d{16,20}\b/g, "ID")
+    .replaceAll(/\b3\.[56](\.\d+)?\b/g, "VERSION")
+    .replaceAll(/took = [\d.]+(?:ms|µs|s)/g, "took = T")
+    .replaceAll(/"took":"[\d.]+(?:ms|µs)"/g, '"took":"T"')
+    .replaceAll(/\b[\d.]+ms\b/g, "T")
+    .replaceAll(/\d+(?:\.\d)? [kM]?B\b/g, "SIZE")
+    .replaceAll(/"(dbSize|dbSizeInUse|totalSize|hash|totalKey)":\d+/g, '"$1":N')
+    .replaceAll(/"(DBSize|DBSizeInUse|Size|Hash|Keys)" : \d+/g, '"$1" : N')
+    .replaceAll(/^[0-9a-f]{8}, (\d+), \d+,/gm, "HASH, $1, N,")
+    .replaceAll(/\| [0-9a-f]{8} \| +(\d+) \| +\d+ \|/g, "| HASH | $1 | N |")
+    .replaceAll(/ +\|/g, " |")
+    .replaceAll(/\| +/g, "| ")
+    .replaceAll(/-+\+/g, "-+")
+    .replaceAll(/ +ID\b/g, " ID")
+    .replaceAll(/http:\/\/127\.0\.0\.1:(\d)(\d{4})/g, "http://etcd-$1:$2")
+    // The first leader is random, so only the existence of a leader is compared.
+    .replaceAll(/etcd-\d(:2379(?:, ID, VERSION| \| ID \| VERSION))/g, "etcd-N$1");
 }
 
 if (process.argv[1]?.endsWith("parity/etcd.ts") === true) {

@@ -17,22 +17,20 @@ const OLDER_KERNEL: readonly (readonly [string, string])[] = [
 
 /** Times, numbers of processes and what IPv6 does differ; a request that is still under way after a second is over here. */
 function comparable(text: string): string {
-  return (
-    OLDER_KERNEL.reduce((left, [newer, older]) => left.replace(newer, older), text)
-      .replace(/ {4}inet6 .*\n.*valid_lft.*\n/g, "")
-      .replace(/ (?:fe80:\S+|::1\/128) $/gm, " ")
-      .replace(/("mac": "|link\/ether )(?!52:54)[\da-f:]+/g, "$1MAC")
-      .replace(/\bveth[\da-f]{8}\b/g, "vethN")
-      .replace(/\bCNI-[\da-f]{24}\b/g, "CNI-N")
-      .replace("plugin version unknown", "plugin v1.3.0")
-      // Releases since 1.6 know one more version of the standard.
-      .replace(/, 1\.1\.0$|,"1\.1\.0"/gm, "")
-      .replace(/[\d.]+( ?ms\b)/g, "N$1")
-      .replace(/^rtt .*/gm, "rtt")
-      .replace(/^\d\d:\d\d:\d\d\.\d+/gm, "TIME")
-      .replace(/\bid \d+, seq/g, "id N, seq")
-      .replace("INCOMPLETE", "FAILED")
-  );
+  return OLDER_KERNEL.reduce((left, [newer, older]) => left.replace(newer, older), text)
+    .replace(/ {4}inet6 .*\n.*valid_lft.*\n/g, "")
+    .replace(/ (?:fe80:\S+|::1\/128) $/gm, " ")
+    .replace(/("mac": "|link\/ether )(?!52:54)[\da-f:]+/g, "$1MAC")
+    .replace(/\bveth[\da-f]{8}\b/g, "vethN")
+    .replace(/\bCNI-[\da-f]{24}\b/g, "CNI-N")
+    .replace("plugin version unknown", "plugin v1.3.0")
+    // Releases since 1.6 know one more version of the standard.
+    .replace(/, 1\.1\.0$|,"1\.1\.0"/gm, "")
+    .replace(/[\d.]+( ?ms\b)/g, "N$1")
+    .replace(/^rtt .*/gm, "rtt")
+    .replace(/^\d\d:\d\d:\d\d\.\d+/gm, "TIME")
+    .replace(/\bid \d+, seq/g, "id N, seq")
+    .replace("INCOMPLETE", "FAILED");
 }
 
 interface Typed {

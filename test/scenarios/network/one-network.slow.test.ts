@@ -1,6 +1,6 @@
 // A random fault in a link, a route, a rule or a sysctl affects all kinds of traffic on its path alike, in every proxy mode, whatever was observed before.
 import { advance, boot, exec, inject, kubeadmCluster, trace, trafficOf, type World } from "@workbook/engine";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 const overrides = (spec: object): string => `--overrides='${JSON.stringify({ spec })}'`;
@@ -87,7 +87,7 @@ describe.each(["iptables", "ipvs", "nftables"])("in %s mode", (mode) => {
     expect(outcomes(healthy).flat()).not.toContain(false);
   });
 
-  test("all traffic on a path agrees after a fault", () => {
+  test("all traffic on a path agrees after a fault", async () => {
     const seen = new Set<boolean>();
     const property = fc.property(fc.constantFrom(...FAULTS), fc.boolean(), (fault, isWarm) => {
       const look = (world: World): World => exec(world, `${inClient} ${ping}; ssh worker-1 curl -sm 1 ${service}`).world;
@@ -98,7 +98,7 @@ describe.each(["iptables", "ipvs", "nftables"])("in %s mode", (mode) => {
       expect(outcomes(look(broken.world))).toEqual(first);
       for (const one of first.flat()) seen.add(one);
     });
-    fc.assert(property, { numRuns: Number(process.env["NETWORK_FAULTS"] ?? 6) });
+    await fc.assert(property, { numRuns: Number(process.env["NETWORK_FAULTS"] ?? 6) });
     expect(seen.has(false)).toBe(true);
   });
 });

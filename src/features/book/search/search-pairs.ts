@@ -31,14 +31,12 @@ export function toIndexed(text: string): string {
 
 /** A title or a passage as the page has it. */
 export function fromIndexed(text: string): string {
-  return (
-    text
-      .replaceAll("\u200B", "")
-      // Pagefind adds a period to each heading and list item.
-      .replace(new RegExp(`(?<=[${FILLER}${PUNCTUATION}]) ?\\.(?= |$)`, "g"), "")
-      .replace(new RegExp(`(\\p{sc=Han})(?:${FILLER}|\\p{sc=Han} ?)`, "gu"), "$1")
-      .replace(new RegExp(` *([${PUNCTUATION}]) *`, "g"), "$1")
-      .replace(/^[，。：；？！、）”》]+/, "")
-      .trim()
-  );
+  return text
+    .replaceAll("\u200B", "")
+    // Pagefind adds a period to each heading and list item.
+    .replace(new RegExp(`(?<=[${FILLER}${PUNCTUATION}]) ?\\.(?= |$)`, "g"), "")
+    .replace(new RegExp(`(\\p{sc=Han})(?:${FILLER}|\\p{sc=Han} ?)`, "gu"), "$1")
+    .replace(new RegExp(` *([${PUNCTUATION}]) *`, "g"), "$1")
+    .replace(/^[，。：；？！、）”》]+/, "")
+    .trim();
 }

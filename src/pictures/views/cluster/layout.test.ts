@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Box, pointAlong } from "../geometry.ts";
 import { LABEL_LINE_HEIGHT, type PodSlot } from "./layout-nodes.ts";
@@ -51,7 +51,7 @@ const overlap = (one: Box, other: Box) =>
 
 const between = (min: number, max: number) => fc.integer({ min, max });
 
-test("1 to 100 Pods are each inside their node, and nothing overlaps or leaves the pane", () => {
+test("1 to 100 Pods are each inside their node, and nothing overlaps or leaves the pane", async () => {
   const clusters = fc.record({
     pods: between(1, 100),
     nodes: between(1, 12),
@@ -61,7 +61,7 @@ test("1 to 100 Pods are each inside their node, and nothing overlaps or leaves t
     waiting: between(0, 30),
     control: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, between(300, 1400), between(220, 800), (cluster, width, height) => {
       const plan = planOf(cluster);
       const { boxes, podSlots, api, tray, legend } = layOut(plan, { width, height });
@@ -77,14 +77,14 @@ test("1 to 100 Pods are each inside their node, and nothing overlaps or leaves t
   );
 });
 
-test("no line from a Service crosses another Pod or its text", () => {
+test("no line from a Service crosses another Pod or its text", async () => {
   const clusters = fc.record({
     pods: between(1, 30),
     nodes: between(1, 8),
     used: between(1, 8),
     control: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, between(300, 900), between(260, 600), (cluster, width, height) => {
       const { boxes, podSlots } = layOut(planOf(cluster), { width, height });
       for (const [key, seat] of podSlots) {

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { diffOf, foldUnchanged } from "./diff.ts";
 
-test("a diff contains both texts", () => {
+test("a diff contains both texts", async () => {
   const text = fc.array(fc.constantFrom("a: 1", "b: 2", "  c: 3"));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const lines = diffOf(before.join("\n"), after.join("\n"));
       const without = (change: string): readonly string[] =>
