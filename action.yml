@@ -52,7 +52,7 @@ runs:
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: "24"
+        node-version: "26"
         package-manager-cache: false
     # As in any clone, the first run installs the packages that the command needs, and bundles it.
     - name: Prepare the command

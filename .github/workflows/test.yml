@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-latest
     # As root on Debian, .ci/run installs the browser and the fonts itself.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 90
     steps:
@@ -39,7 +39,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run package
       - uses: actions/upload-artifact@v7
         with:
@@ -64,7 +64,7 @@ jobs:
           sparse-checkout: .ci
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           name: package
@@ -85,7 +85,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # The command comes first, while the clone has no packages.
       - run: node src/tools/testing/try-readme.mjs ${{ matrix.shell }} workbook
       - run: node src/tools/testing/try-readme.mjs ${{ matrix.shell }} "npm start"

@@ -17,7 +17,7 @@ jobs:
         shard: [1, 2, 3, 4]
     runs-on: ubuntu-latest
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 120
     env:
@@ -48,18 +48,16 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: ${{ matrix.command }}
 
   systems:
-    name: npm test on ${{ matrix.os }} with Node.js ${{ matrix.node }}
+    name: npm test on ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
-        # Under 20, npm test first downloads a newer Node.js.
-        node: [20, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -69,7 +67,7 @@ jobs:
           path: 陈伟 book
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm test
         working-directory: 陈伟 book
 
@@ -89,7 +87,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: azure/setup-helm@v5
         with:
           version: v4.2.0

@@ -2,12 +2,15 @@
 // Starts the command line: from dist/ in the installed package, and from the sources in a checkout.
 import { existsSync } from "node:fs";
 import module from "node:module";
+import { requireNode } from "../platform/require-node.mjs";
 
 const PACKAGED = new URL("../../dist/modules/main.cjs", import.meta.url);
+const isClone = existsSync(new URL("bundle.mjs", import.meta.url));
 
+requireNode({ needsTypeScript: isClone });
 try {
-  module.enableCompileCache?.();
-  if (existsSync(new URL("bundle.mjs", import.meta.url))) await startFromSources();
+  module.enableCompileCache();
+  if (isClone) await startFromSources();
   else if (existsSync(PACKAGED)) await (await import(PACKAGED.href)).finished;
   else
     throw new Error(
@@ -18,10 +21,11 @@ try {
   process.exitCode = 2;
 }
 
-/** kubectl is run often, so it starts at once on any Node.js. The other commands need one that runs TypeScript. */
+/** kubectl is run often, so it has a small bundle of its own. */
 async function startFromSources() {
   const { bundled } = await import("./bundle.mjs");
   if (process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone) return;
-  if (process.features.typescript) await (await import(await bundled("workbook"))).finished;
-  else await (await import("../tools/install/node.mjs")).becomeNode(process.argv.slice(1));
+  await (
+    await import(await bundled("workbook"))
+  ).finished;
 }

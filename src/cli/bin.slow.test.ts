@@ -47,7 +47,14 @@ test.each([
 });
 
 test("a clone without its packages installs those of the command, and keeps npm's lines out of the output", () => {
-  for (const name of ["src/cli", "src/disk", "src/tools/install", "src/tools/run.mjs", "package-lock.json"])
+  for (const name of [
+    "src/cli",
+    "src/disk",
+    "src/platform",
+    "src/tools/install",
+    "src/tools/run.mjs",
+    "package-lock.json",
+  ])
     cpSync(join(import.meta.dirname, "../..", name), join(home, "clone", name), { recursive: true });
   // The installation looks for npm beside its Node.js.
   writeFileSync(join(home, "clone/npm"), '#!/bin/sh\necho "npm $*"; exit 1', { mode: 0o755 });

@@ -1,11 +1,11 @@
 // Bundles the command line's sources into a few files, which start much faster. Rebuilds them when a source has
 // changed, and first installs the packages that they need.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, isAbsolute, join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { isAbsolute, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { isUnwritable, removeFile, writeAtomically } from "../disk/files.mjs";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
+const root = join(import.meta.dirname, "../..");
 
 /** After a `git pull`, it may name newer packages than the bundled ones. */
 const LOCK_FILE = join(root, "package-lock.json");
@@ -29,14 +29,16 @@ export async function bundled(name) {
     if (!isCurrent(cacheDirectoryOf(name))) {
       await (await import("../tools/install/install.mjs")).ensureInstalled("command");
       await bundle("kubectl");
-      // Compiling the labs needs a Node.js that runs TypeScript.
-      if (process.features.typescript) await bundle("workbook");
+      await bundle("workbook");
     }
   } catch (error) {
     // If the directory is read-only, as in a container, the program starts more slowly from its sources.
     if (!isUnwritable(error)) throw error;
-    if (!process.features.typescript || !existsSync(join(root, "node_modules/@workbook/engine")))
-      throw (await import("../tools/run.mjs")).readOnlyCloneError();
+    if (!existsSync(join(root, "node_modules/@workbook/engine")))
+      throw new Error(
+        `The clone in ${root} is not ready, and you may not write to it. Its owner must run "workbook version" once, which installs what it needs.`,
+        { cause: error },
+      );
     return pathToFileURL(join(root, programs[name].source)).href;
   }
   return pathToFileURL(join(cacheDirectoryOf(name), programs[name].main)).href;

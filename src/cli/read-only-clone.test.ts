@@ -1,6 +1,5 @@
 // A clone that has never run, and that belongs to another user.
-import { afterEach, expect, test, vi } from "vitest";
-import { ensureNode } from "../tools/install/node.mjs";
+import { expect, test, vi } from "vitest";
 import { bundled } from "./bundle.mjs";
 
 vi.mock(import("node:fs"), async (original) => {
@@ -19,10 +18,6 @@ vi.mock(import("node:fs"), async (original) => {
   };
 });
 
-afterEach(() => vi.unstubAllGlobals());
-
-test("it says that its owner must run it once, with any Node.js", async () => {
+test("it says that its owner must run it once", async () => {
   await expect(bundled("workbook")).rejects.toThrow('owner must run "workbook version" once');
-  vi.stubGlobal("process", Object.create(process, { features: { value: { typescript: false } } }));
-  await expect(ensureNode()).rejects.toThrow('owner must run "workbook version" once');
 });

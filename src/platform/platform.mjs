@@ -1,5 +1,5 @@
 // What differs between Unix and Windows: how a shell quotes a word and sets a variable, how a program or an editor is
-// started, and where the user's language comes from. Plain JavaScript, because `npm start` uses it on Node.js 20.
+// started, and where the user's language comes from. Plain JavaScript, because `npm start` loads it before it checks that Node.js runs TypeScript.
 // cspell:ignore MSYSTEM
 import { statSync } from "node:fs";
 import { win32 } from "node:path";

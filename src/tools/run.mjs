@@ -1,12 +1,15 @@
-// Child processes and one-line errors for the programs in this directory. Plain JavaScript: it runs on Node.js 20 before `npm ci`.
+// Child processes and one-line errors for the programs in this directory. It runs before `npm ci`.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { requireNode } from "../platform/require-node.mjs";
+
+// Every npm script loads this file before it does anything.
+requireNode({ needsTypeScript: true });
 
 /** The repository's root directory. */
-export const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
+export const root = join(import.meta.dirname, "../..");
 
 /**
  * Runs a program with inherited output and no input. Resolves to its exit code, 128 + n for a signal, 127 if it cannot start.
@@ -97,11 +100,4 @@ export async function main(body) {
     console.error(error instanceof PlainError ? error.message : error);
     process.exitCode = 1;
   }
-}
-
-/** @returns {PlainError} the error for a clone that lacks something, which this user cannot install */
-export function readOnlyCloneError() {
-  return new PlainError(
-    `The clone in ${root} is not ready, and you may not write to it. Its owner must run "workbook version" once, which installs what it needs.`,
-  );
 }

@@ -2,7 +2,7 @@
 # The project variables WORKBOOK_URL (the HTTPS Git URL of kube-workbook) and WORKBOOK_VERSION (a tag or commit) replace
 # their defaults below. WORKBOOK_HELD_OUT_SEEDS (masked) is optional.
 grade:
-  image: node:24
+  image: node:26
   timeout: 30 minutes
   variables:
     WORKBOOK_URL: "ORIGIN_URL"

@@ -50,4 +50,4 @@ async function measureOne([root = "", generation, cause]: readonly string[]): Pr
   return [open, millisSince(beforeGrade)];
 }
 
-if (process.argv[1] === import.meta.filename) console.log(JSON.stringify(await measureOne(process.argv.slice(2))));
+if (import.meta.main) console.log(JSON.stringify(await measureOne(process.argv.slice(2))));

@@ -21,7 +21,7 @@ export function packageSize(directory: string): { readonly whole: number; readon
   return { whole: sizeOf(paths), english: sizeOf(paths.filter(isEnglish)) };
 }
 
-if (process.argv[1]?.endsWith("package-size.ts") === true) {
+if (import.meta.main) {
   const { whole, english } = packageSize(process.argv[2] ?? "node_modules/kube-workbook");
   const [all, without] = [whole, english].map((bytes) => (bytes / 2 ** 20).toFixed(1));
   console.log(`${all} MiB, and ${without} MiB without translations: ${(whole / english).toFixed(2)} times as much`);

@@ -17,13 +17,10 @@ const LAB = "first-steps/run-a-pod";
 let home = "";
 let server: ChildProcess | undefined;
 
-/** Where .ci/run installs the oldest Node.js that package.json names. */
-const OLDEST = join(ROOT, ".cache/oldest-node/bin");
-
-/** The installed commands run on that Node.js, or else on the one that started npm. Nothing else of the checkout is on their PATH. */
+/** The installed commands must not need TypeScript support. Nothing of the checkout is on their PATH. */
 function installed(): { cwd: string; env: NodeJS.ProcessEnv } {
-  const node = existsSync(OLDEST) ? OLDEST : dirname(process.env["npm_node_execpath"] ?? process.execPath);
-  return { cwd: home, env: { PATH: [join(home, "node_modules/.bin"), node, "/usr/bin", "/bin"].join(delimiter) } };
+  const directories = [join(home, "node_modules/.bin"), dirname(process.execPath), "/usr/bin", "/bin"];
+  return { cwd: home, env: { PATH: directories.join(delimiter), NODE_OPTIONS: "--no-strip-types" } };
 }
 
 function typed(line: string): SpawnSyncReturns<string> {
@@ -66,12 +63,6 @@ test("the Chinese edition makes the package at most 1.5 times as large @ci", () 
   const { whole, english } = packageSize(join(home, "node_modules/kube-workbook"));
   expect(whole / english).toBeGreaterThan(1.1);
   expect(whole / english).toBeLessThanOrEqual(1.5);
-});
-
-test("the package and the guide name the oldest Node.js, on which CI runs these tests @ci", () => {
-  const { engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { engines: { node: string } };
-  if (existsSync(OLDEST)) expect(typed("node --version").stdout).toContain(`v${engines.node.slice(2)}.`);
-  expect(readFileSync(join(ROOT, "docs/guide/install.md"), "utf8")).toContain(`Node.js ${engines.node.slice(2)} or`);
 });
 
 test("a zipped class is graded with a roster from Excel @ci", () => {

@@ -103,7 +103,7 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "src/theme": [...SHARED, ...FEATURES],
   "src/cards": [...FORMATS, "src/ui"],
   "src/server": [],
-  "src/tools/run.mjs": [],
+  "src/tools/run.mjs": ["src/platform"],
   "src/tools/install": ["src/disk", "src/tools/run.mjs"],
   // The rule `stayOffThePage` narrows this row down to single files.
   "src/cli": [...SHARED, ...ON_DISK, "src/features/project", "src/features/quiz", ...LAB_WITHOUT_REACT],

@@ -25,8 +25,6 @@ test.skipIf(!hasBash)("CI fails if a program that its tests need is missing, and
   symlinkSync(spawnSync("sh", ["-c", "command -v bash"], { encoding: "utf8" }).stdout.trim(), join(home, "bin/bash"));
   expect(check()).toMatchObject({ status: 1, stderr: expect.stringContaining("kubectl") });
   write("bin/kubectl", "#!/bin/sh\n");
-  expect(check()).toMatchObject({ status: 0, stderr: expect.stringMatching(/^[^\n]*oldest Node.js[^\n]*\n$/) });
-  write(".cache/oldest-node/bin/node", "#!/bin/sh\n");
   expect(check()).toMatchObject({ status: 0, stderr: "" });
   expect(check("--all", "--shard", "1/6")).toMatchObject({ status: 1, stderr: expect.stringContaining("helm") });
   write("bin/helm", "#!/bin/sh\n");

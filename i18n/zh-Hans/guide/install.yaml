@@ -1,10 +1,12 @@
 (top):
-  source: s1qf2x
-  linted: r6quz1
+  source: 06rcvv
+  linted: 92i8sc
   text: |-
     # 安装命令行工具
 
-    这个命令需要 Node.js 20.12 或更高版本，有 `workbook` 和 `kube-workbook` 两个名字。它没有发布到 npm 仓库，那里名为 `workbook` 的包与本项目无关，所以不要运行 `npx workbook`。
+    这个命令需要 Node.js 26 或更高版本，有 `workbook` 和 `kube-workbook` 两个名字。它没有发布到 npm 仓库，那里名为 `workbook` 的包与本项目无关，所以不要运行 `npx workbook`。
+
+    从克隆的仓库或 Git URL 安装时，Node.js 还必须能运行 TypeScript。[官方版本](https://nodejs.org)都支持，但有些 Linux 发行版去掉了这项功能。从 tar 包安装则没有这个要求。
 from-a-clone:
   source: i3le7a
   linted: ro1i9w
@@ -53,22 +55,6 @@ on-windows:
     - 如果 PowerShell 提示禁止运行脚本，就改为输入 `npm.cmd` 和 `workbook.cmd`，或者改用 cmd。
     - 默认的编辑器是记事本，可以用 `EDITOR` 另行指定，例如 `code --wait`。
     - 本手册在命令前写有 `NAME=VALUE` 的地方，在 cmd 中要先运行 `set "NAME=VALUE"`，在 PowerShell 中要先运行 `$env:NAME = "VALUE"`。
-nodejs-for-the-build:
-  source: w29c3a
-  linted: scsg0q
-  text: |-
-    ## 构建所需的 Node.js
-
-    构建需要能运行 TypeScript 的 Node.js。官方版本从 22.18 起就支持，但有些 Linux 发行版去掉了这项功能。如果你的 Node.js 不支持，`npm start`、`npm test`、`npm pack` 和仓库中的 `workbook` 都会给出提示，并把 Node.js 24 装到仓库的 `.cache/node` 中，原有的 Node.js 不受影响。
-
-    装有 `micromamba` 时会用它安装，否则从 `https://nodejs.org/dist` 下载官方版本，并用该版本的 `SHASUMS256.txt` 校验。这个下载过程只用本地的替身服务器测试过。如果下载失败，请自行安装 Node.js 24。
-
-    | 情况 | 做法 |
-    | --- | --- |
-    | 需要使用镜像站 | 把 `NODEJS_ORG_MIRROR` 设为镜像站的 URL，已经为 nvm 或 fnm 设置过就不必再设。校验和也来自镜像站，所以要选你信任的。 |
-    | 需要通过代理上网 | 设置 `HTTPS_PROXY` 或 npm 的 `https-proxy`。这时下载需要 `curl`。 |
-    | 公司有自己的证书颁发机构 | 设置 npm 的 `cafile` 或 `NODE_EXTRA_CA_CERTS`。这时下载可能需要 `curl`。 |
-    | 系统使用 musl，例如 Alpine | 如果不是 x64，就用系统自带的软件包安装 Node.js 24，因为官方没有对应的版本。 |
 use-it-from-a-script:
   source: lingd0
   linted: evr9jv

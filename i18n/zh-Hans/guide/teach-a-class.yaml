@@ -3,12 +3,12 @@ meta.description:
   linted: ajj7xm
   text: 布置关卡和测验，再把全班的成绩导入 Canvas。
 (top):
-  source: apeu8h
-  linted: ljwhye
+  source: g1vbjw
+  linted: aj0kyq
   text: |-
     # 用于教学
 
-    安装评分器需要 Git 和 Node.js 20.12 或更高版本。`URL` 是本仓库的地址。
+    安装评分器需要 Git 和 Node.js 26 或更高版本。`URL` 是本仓库的地址。
 
     [[1]]
 hand-out-the-work:

@@ -6,11 +6,6 @@ import type { CpuAllowance } from "./task.ts";
 /** A grade that can still stop by itself gets this long to do so, because it then reports the runs so far. */
 const GRACE_SECONDS = 1;
 
-interface Reading {
-  readonly cpuSeconds: number;
-  readonly wallSeconds: number;
-}
-
 export interface CpuWatchdog {
   readonly start: (allowance: CpuAllowance) => void;
   readonly stop: () => void;
@@ -19,7 +14,7 @@ export interface CpuWatchdog {
 }
 
 export function watchCpu(worker: Worker): CpuWatchdog {
-  let watched: { readonly allowance: CpuAllowance; readonly from: Promise<Reading> } | undefined;
+  let watched: { readonly allowance: CpuAllowance; readonly from: Promise<number | undefined> } | undefined;
   return {
     start: (allowance) => void (watched = { allowance, from: read(worker) }),
     stop: () => void (watched = undefined),
@@ -27,16 +22,17 @@ export function watchCpu(worker: Worker): CpuWatchdog {
       const checked = watched;
       if (checked === undefined) return undefined;
       const [from, now] = await Promise.all([checked.from, read(worker)]);
-      // An older Node.js reports only the whole process, but one thread cannot use more than the elapsed time.
-      const spent = Math.min(now.cpuSeconds - from.cpuSeconds, now.wallSeconds - from.wallSeconds);
+      if (from === undefined || now === undefined) return undefined;
       const { cpuSeconds, usedSeconds } = checked.allowance;
-      return watched === checked && usedSeconds + spent > cpuSeconds + GRACE_SECONDS ? checked.allowance : undefined;
+      return watched === checked && usedSeconds + now - from > cpuSeconds + GRACE_SECONDS
+        ? checked.allowance
+        : undefined;
     },
   };
 }
 
-/** Source: Node.js 24.6, worker.cpuUsage, which interrupts a busy worker, and fails once that has ended. */
-async function read(worker: Worker): Promise<Reading> {
-  const { user, system } = (await worker.cpuUsage?.().catch(() => undefined)) ?? process.cpuUsage();
-  return { cpuSeconds: (user + system) / 1_000_000, wallSeconds: performance.now() / 1000 };
+/** The worker's CPU seconds, or undefined once it has ended. Source: Node.js, worker.cpuUsage, which interrupts a busy worker. */
+async function read(worker: Worker): Promise<number | undefined> {
+  const usage = await worker.cpuUsage().catch(() => undefined);
+  return usage && (usage.user + usage.system) / 1_000_000;
 }

@@ -7,7 +7,7 @@ test("the time that a lab takes to prepare does not count against an answer", ()
   let seconds = 0;
   const usage = (): NodeJS.CpuUsage => ({ user: seconds * 1_000_000, system: 0 });
   vi.spyOn(performance, "now").mockImplementation(() => seconds * 1000);
-  vi.spyOn(process, "threadCpuUsage" in process ? "threadCpuUsage" : "cpuUsage").mockImplementation(usage);
+  vi.spyOn(process, "threadCpuUsage").mockImplementation(usage);
   Object.assign(lab, { prepare: () => void (seconds += 60) });
   onTestFinished(() => {
     vi.restoreAllMocks();

@@ -3,11 +3,11 @@ import module from "node:module";
 /**
  * Halves the time that a thread needs to load the engine, by caching compiled sources between runs and skipping module
  * resolution for relative imports.
- * Source: Node.js 24, module.enableCompileCache and module.registerHooks.
+ * Source: Node.js, module.enableCompileCache and module.registerHooks.
  */
 export function loadQuickly(): void {
-  module.enableCompileCache?.();
-  // A bundle has no sources to load, and may run on a Node.js without these hooks.
+  module.enableCompileCache();
+  // A bundle has no sources to load.
   if (!import.meta.url.endsWith(".ts")) return;
   module.registerHooks({
     resolve: (specifier, context, next) => {

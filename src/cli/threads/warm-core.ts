@@ -1,5 +1,5 @@
 // Node.js caches a module's bytecode before it runs, so every function is still compiled on its first call, which is a quarter of a
-// short grade. This caches the bundle's core after a task instead. Source: Node.js 24, vm.Script#createCachedData.
+// short grade. This caches the bundle's core after a task instead. Source: Node.js, vm.Script#createCachedData.
 import { existsSync, readFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { writeAtomically } from "../../disk/files.mjs";
 
 /** Loads the core for later imports. Returns a function that stores its bytecode, unless that is cached already or cannot be. */
 export function loadWarmCore(): (() => void) | undefined {
-  const directory = Module.getCompileCacheDir?.();
+  const directory = Module.getCompileCacheDir();
   if (directory === undefined || import.meta.url.endsWith(".ts")) return undefined;
   const load = createRequire(import.meta.url);
   // The name has a hash of the content, and V8 rejects the bytecode of another version.

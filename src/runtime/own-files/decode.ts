@@ -51,8 +51,7 @@ function guessCodePage(bytes: Uint8Array): Decoded | undefined {
 function tryDecode(bytes: Uint8Array, encoding: string): string | undefined {
   const decoder = new TextDecoder(encoding, { fatal: true });
   try {
-    // Without `stream`, some versions of Node.js decode windows-1252 as Latin-1.
-    return decoder.decode(bytes, { stream: true }) + decoder.decode();
+    return decoder.decode(bytes);
   } catch {
     return undefined;
   }

@@ -149,7 +149,7 @@ export function readZipContent(
   return ownFilesText.zipDamaged();
 }
 
-/** CRC-32, which `node:zlib` has only from Node.js 20.15. */
+/** CRC-32, which browsers do not provide. */
 const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   let crc = byte;
   for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? 0xed_b8_83_20 ^ (crc >>> 1) : crc >>> 1;

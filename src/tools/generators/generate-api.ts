@@ -4,8 +4,6 @@
  * output differs from what is committed.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { argv } from "node:process";
-import { fileURLToPath } from "node:url";
 
 interface Definition {
   readonly type?: string;
@@ -250,7 +248,7 @@ export function generate(): Readonly<Record<string, string>> {
   };
 }
 
-if (argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   mkdirSync(OUTPUT, { recursive: true });
   for (const [file, text] of Object.entries(generate())) writeFileSync(new URL(file, OUTPUT), text);
 }

@@ -128,4 +128,4 @@ function stripCommentMarks(comment: string): string {
     .replaceAll(/\\(["'*/])/g, "$1");
 }
 
-if (process.argv[1] === import.meta.filename) writeFileSync(join(ROOT, DESCRIPTIONS_FILE), generateDescriptions());
+if (import.meta.main) writeFileSync(join(ROOT, DESCRIPTIONS_FILE), generateDescriptions());

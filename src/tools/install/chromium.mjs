@@ -3,7 +3,6 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { main, PlainError, root, run } from "../run.mjs";
 
 /** The headless shell comes first: the full browser builds a window for every test, which costs more than a second of CPU. */
@@ -133,6 +132,4 @@ function starts(path) {
   return status === 0 && /chrom|edge/i.test(stdout);
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  await main(async () => console.log(await ensureChromium()));
-}
+if (import.meta.main) await main(async () => console.log(await ensureChromium()));

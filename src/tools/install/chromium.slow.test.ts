@@ -11,7 +11,7 @@ const INSTALLER = "node_modules/@playwright/test/cli.js";
 let home = "";
 beforeEach(() => {
   home = realpathSync(mkdtempSync(join(tmpdir(), "workbook-chromium-")));
-  for (const path of ["disk", "tools/run.mjs", "tools/install"])
+  for (const path of ["disk", "platform", "tools/run.mjs", "tools/install"])
     cpSync(join(import.meta.dirname, "../..", path), join(home, "src", path), { recursive: true });
 });
 afterEach(() => rmSync(home, { recursive: true }));
@@ -21,28 +21,21 @@ function write(name: string, text: string): void {
   writeFileSync(join(home, name), text, { mode: 0o755 });
 }
 
-function outputOn(
-  platform: string,
-  call = '(await import("./src/tools/install/chromium.mjs")).ensureChromium()',
-): string {
+function outputOn(platform: string): string {
   const script = `await import("node:child_process");
     Object.defineProperties(process, { platform: { value: "${platform}" }, getuid: { value: () => 1000 } });
-    console.log(await ${call});`;
+    console.log(await (await import("./src/tools/install/chromium.mjs")).ensureChromium());`;
   const env = {
     HOME: home,
     PATH: join(home, "bin"),
     LOCALAPPDATA: join(home, "local"),
     "ProgramFiles(x86)": join(home, "x86"),
   };
-  const { stdout, stderr } = spawnSync(
-    process.execPath,
-    ["--no-experimental-strip-types", "--input-type=module", "-e", script],
-    {
-      cwd: home,
-      env,
-      encoding: "utf8",
-    },
-  );
+  const { stdout, stderr } = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
+    cwd: home,
+    env,
+    encoding: "utf8",
+  });
   return stdout + stderr;
 }
 
@@ -73,13 +66,6 @@ test("Playwright installs a missing browser, and its failure is explained", () =
   write(`download/${path}`, BROWSER);
   write(INSTALLER, 'require("node:fs").renameSync("download", ".cache");');
   expect(outputOn("linux")).toContain(join(home, ".cache", path));
-});
-
-test("conda's Node.js is found on Windows", () => {
-  write(".cache/node/node.exe", "");
-  expect(outputOn("win32", '(await import("./src/tools/install/node.mjs")).findNode()')).toContain(
-    ".cache/node/node.exe",
-  );
 });
 
 test("a downloaded browser that does not start gets the command that installs its libraries", () => {

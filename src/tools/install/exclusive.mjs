@@ -52,7 +52,7 @@ function isAbandoned() {
  * @param {number} pid
  * @returns {boolean}
  */
-export function isRunning(pid) {
+function isRunning(pid) {
   try {
     return process.kill(pid, 0); // Signal 0 only asks whether the process exists.
   } catch (error) {

@@ -1,10 +1,9 @@
 // Installs what the lock file names and node_modules lacks, so that `workbook`, `npm start` and `npm test` work on a fresh clone.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { main, PlainError, root, run } from "../run.mjs";
 import { exclusively } from "./exclusive.mjs";
-import { ensureNode, findNode, nodeEnv } from "./node.mjs";
+import { nodeEnv } from "./node.mjs";
 import { COMMAND_WORKSPACE, findMissing, includingInstalled } from "./packages.mjs";
 
 /** @typedef {import("./packages.mjs").Audience} Audience */
@@ -24,7 +23,6 @@ const SCOPES = {
  * @param {Audience} [audience]
  */
 export async function ensureInstalled(audience = "contributor") {
-  await ensureNode();
   if (findMissing(audience).length > 0) await exclusively(() => install(audience));
 }
 
@@ -42,13 +40,11 @@ async function install(audience) {
   // `npm ci` on a fresh clone; otherwise only the difference, without touching package.json or the lock file.
   const args = fresh ? ["ci"] : ["install", "--no-save"];
   const scope = SCOPES[includingInstalled(audience)];
-  // Under an old Node.js, npm would silently leave out the binaries that require a newer one.
-  const code = await run("npm", [...args, ...scope, ...NPM_FLAGS], nodeEnv(findNode()), output.fd);
+  const code = await run("npm", [...args, ...scope, ...NPM_FLAGS], nodeEnv(), output.fd);
   if (code !== 0) throw new PlainError(`npm ${args[0]} failed with exit code ${code}: see its lines above.`);
   // npm also ignores an optional package whose download fails. This command may not need it, so it goes on.
   const leftOut = findMissing(audience);
   if (leftOut.length > 0) console.error(`npm left out ${leftOut.join(", ")}. The next run tries again.`);
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
-  await main(() => ensureInstalled(process.argv[2] === "--reader" ? "reader" : "contributor"));
+if (import.meta.main) await main(() => ensureInstalled(process.argv[2] === "--reader" ? "reader" : "contributor"));

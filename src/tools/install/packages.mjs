@@ -2,7 +2,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../run.mjs";
-import { findLibc } from "./libc.mjs";
 
 /**
  * A package in a lock file, which lists it under its path.
@@ -115,6 +114,15 @@ function isNeeded(wanted, installed, libc) {
 function isSame(wanted, installed) {
   if (installed === undefined) return false;
   return wanted.link === true || (wanted.version === installed.version && wanted.integrity === installed.integrity);
+}
+
+/** @returns {"glibc" | "musl" | undefined} the C library that a binary for Linux must be built for. Alpine has musl. */
+function findLibc() {
+  if (process.platform !== "linux") return undefined;
+  // The report would otherwise look up a host name for every open socket.
+  process.report.excludeNetwork = true;
+  const { header } = /** @type {{ header: { glibcVersionRuntime?: string } }} */ (process.report.getReport());
+  return header.glibcVersionRuntime === undefined ? "musl" : "glibc";
 }
 
 /** @returns {Record<string, Locked>} */

@@ -20,15 +20,13 @@ function write(name: string, text: string | Uint8Array): void {
 /** Bundles the command line and the two libraries. Returns the paths of their sources. */
 async function bundle(): Promise<readonly string[]> {
   const input = { engine: "engine/public.ts", labs: "labs/public.ts" };
-  const banner = '"use strict"; require("./node-20.cjs");';
-  const { output } = await bundleCommand({ input, banner, transform: { target: "node20" } });
+  const { output } = await bundleCommand(input);
   for (const file of output) {
     write(`${MODULES}/${file.fileName}`, file.type === "chunk" ? file.code : file.source);
     if (file.type !== "chunk" || !file.isEntry || !(file.name in input)) continue;
     const wrapper = `import all from "./${file.fileName}";\nexport const { ${file.exports.join(", ")} } = all;\n`;
     write(`${MODULES}/${file.name}.mjs`, wrapper);
   }
-  copyPath(join(import.meta.dirname, "node-20.cjs"), join(ROOT, MODULES, "node-20.cjs"));
   return output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
 }
 

@@ -4,7 +4,7 @@
 import { basename } from "node:path";
 import { ensureBuilt } from "../site/build.mjs";
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, NODE_FLAGS, nodeEnv } from "../install/node.mjs";
+import { NODE_FLAGS, nodeEnv } from "../install/node.mjs";
 import { main, PlainError, root, run } from "../run.mjs";
 
 await main(async () => {
@@ -17,7 +17,6 @@ await main(async () => {
     delete process.env["SITE_LANGUAGES"];
     await ensureBuilt();
   }
-  const node = findNode();
-  const code = await run(node, [...NODE_FLAGS, "src/tools/package/pack.ts"], nodeEnv(node));
+  const code = await run(process.execPath, [...NODE_FLAGS, "src/tools/package/pack.ts"], nodeEnv());
   if (code !== 0) throw new PlainError(`Bundling the package failed with exit code ${code}: see the lines above.`);
 });

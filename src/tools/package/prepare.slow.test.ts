@@ -21,6 +21,7 @@ function cloneIn(name: string): (line: string) => string {
     "src/tools/run.mjs",
     "src/tools/install",
     "src/disk",
+    "src/platform",
     "src/cli/assignment/origin.ts",
   ])
     cpSync(join(ROOT, file), join(cwd, file), { recursive: true });

@@ -1,26 +1,20 @@
 import { join } from "node:path";
-import { build, type BuildOptions, type Plugin, type RolldownOutput } from "rolldown";
+import { build, type Plugin, type RolldownOutput } from "rolldown";
 import { commandLabParts, labFilesPlugin } from "../../lab-files/bundled.ts";
 import { ROOT } from "../../lab-files/chapters.ts";
 import { partsPlugin } from "./parts-plugin.ts";
 import { readRegistry, type Registry } from "./registry.ts";
 
-/** What the package adds to the bundle of a checkout. */
-interface Additions extends Pick<BuildOptions, "transform"> {
-  readonly input?: Readonly<Record<string, string>>;
-  readonly banner?: string;
-}
-
 /**
  * Bundles the command line. Like the page's worker, it loads each chapter and each part of the engine on first use.
- * It is CommonJS, because Node.js 20 cannot load an ES module synchronously.
+ * It is CommonJS, because `warm-core.ts` caches the bytecode of a script.
+ * The package adds its libraries as `input`.
  */
-export function bundleCommand({ input, banner = "", transform = {} }: Additions = {}): Promise<RolldownOutput> {
+export function bundleCommand(input: Readonly<Record<string, string>> = {}): Promise<RolldownOutput> {
   return build({
     cwd: ROOT,
     input: { main: "src/cli/program.ts", thread: "src/cli/threads/thread.ts", ...input },
     platform: "node",
-    transform,
     plugins: [partsPlugin(engineParts(), new Map(commandLabParts())), labFilesPlugin, partLoader],
     checks: { bundlerTimings: false },
     write: false,
@@ -28,7 +22,6 @@ export function bundleCommand({ input, banner = "", transform = {} }: Additions 
       format: "cjs",
       strict: true,
       exports: "named",
-      banner,
       entryFileNames: "[name].cjs",
       chunkFileNames: "[name]-[hash].cjs",
       // A group includes its dependencies. The first one starts a thread, which loads the core at the same time as the main thread.

@@ -2,10 +2,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { removeFile } from "../../disk/files.mjs";
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, NODE_FLAGS, nodeEnv } from "../install/node.mjs";
+import { NODE_FLAGS, nodeEnv } from "../install/node.mjs";
 import { precompress } from "./precompress.mjs";
 import { main, PlainError, root, runWithLines } from "../run.mjs";
 
@@ -38,10 +37,9 @@ export async function ensureBuilt(observer = { onLine: console.log }, readersDir
   if (isBuilt(digest)) return;
   observer.onLine("Building the site …");
   removeFile(stamp);
-  const node = findNode();
   const args = [...NODE_FLAGS, ...HEAP_FLAGS, "src/tools/site/build-site.ts"];
   if (readersDirectory !== undefined) args.push(readersDirectory);
-  const code = await runWithLines(node, args, observer, { ...nodeEnv(node), NODE_ENV: "production" });
+  const code = await runWithLines(process.execPath, args, observer, { ...nodeEnv(), NODE_ENV: "production" });
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(join(root, "build"));
   writeFileSync(stamp, digest);
@@ -74,14 +72,13 @@ function digestOfSources() {
 /** @param {string} path */
 function listDirectory(path) {
   try {
-    // oxlint-disable-next-line unicorn/no-array-sort -- The Node.js 18 of Ubuntu 24.04 and Debian 12 has no `toSorted`.
-    return readdirSync(path).sort();
+    return readdirSync(path).toSorted();
   } catch {
     return undefined; // Not a directory.
   }
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (import.meta.main) {
   await main(async () => {
     await ensureInstalled("reader");
     await ensureBuilt();

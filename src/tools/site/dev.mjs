@@ -1,15 +1,14 @@
 // `npm run dev`: the site with hot reload, for authors, in the first of SITE_LANGUAGES. Search and offline use need a build (`npm start`).
 import { join } from "node:path";
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, nodeEnv } from "../install/node.mjs";
+import { nodeEnv } from "../install/node.mjs";
 import { main, root, run } from "../run.mjs";
 import { chosenHost, chosenPort } from "./serve-site.mjs";
 
 await main(async () => {
   await ensureInstalled("reader");
-  const node = findNode();
   const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
-  const env = { ...nodeEnv(node), SITE_LANGUAGES: process.env["SITE_LANGUAGES"]?.split(",")[0] || "en" };
+  const env = { ...nodeEnv(), SITE_LANGUAGES: process.env["SITE_LANGUAGES"]?.split(",")[0] || "en" };
   const address = ["--host", chosenHost() ?? "localhost", "--port", String(chosenPort())];
-  process.exitCode = await run(node, [docusaurus, "start", ...address, "--no-open"], env);
+  process.exitCode = await run(process.execPath, [docusaurus, "start", ...address, "--no-open"], env);
 });

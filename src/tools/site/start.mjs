@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { thisHost, userLanguage } from "../../platform/platform.mjs";
-import { ensureNode } from "../install/node.mjs";
 import { main, PlainError, root, runWithLines } from "../run.mjs";
 import { ensureBuilt } from "./build.mjs";
 import { chosenHost, serveOnChosenPort } from "./serve-site.mjs";
@@ -25,10 +24,6 @@ await main(async () => {
   const site = await serveOnChosenPort({ host: chosenHost(), intercept: unfinished.intercept });
   const address = addressOf(site.url, readersDirectory);
   console.log(`Open ${address} now. It shows the progress, and then the book.`);
-  await ensureNode().catch((error) => {
-    site.close();
-    throw error;
-  });
   try {
     await installAndBuild(site.url);
     unfinished.onEnd("finished");

@@ -1,6 +1,6 @@
 // `npm run check`: the static checks, and then CI's tests. `--static` leaves the tests out.
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, nodeEnv } from "../install/node.mjs";
+import { nodeEnv } from "../install/node.mjs";
 import { main, PlainError, run, timed } from "../run.mjs";
 
 /** Two lists that run side by side, because most of these tools use one core. The linter reads what the type checker emits. */
@@ -16,7 +16,7 @@ const STATIC_CHECKS = [
 
 await main(async () => {
   await ensureInstalled();
-  const env = nodeEnv(findNode());
+  const env = nodeEnv();
   /** @type {string[]} */
   const failed = [];
   /** @param {readonly string[]} commands arguments for npm */

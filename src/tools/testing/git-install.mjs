@@ -14,11 +14,10 @@ import { parseArgs } from "node:util";
 import { removePath } from "../../disk/files.mjs";
 import { ensureChromium } from "../install/chromium.mjs";
 import { ensureInstalled } from "../install/install.mjs";
-import { becomeNode, nodeEnv } from "../install/node.mjs";
+import { nodeEnv } from "../install/node.mjs";
 import { main, PlainError, root, run } from "../run.mjs";
 
 await main(async () => {
-  if (!process.features.typescript) return becomeNode(process.argv.slice(1));
   const { values } = parseArgs({ options: { npm: { type: "string" }, global: { type: "boolean" } } });
   await ensureInstalled();
   const home = mkdtempSync(join(tmpdir(), "workbook-git-install-"));
@@ -76,7 +75,7 @@ async function testInBrowser(home) {
   const playwright = join(root, "node_modules/@playwright/test/cli.js");
   const args = [playwright, "test", "--config", "test/e2e", "--retries=0", "package.e2e"];
   process.exitCode = await run(process.execPath, args, {
-    ...nodeEnv(process.execPath),
+    ...nodeEnv(),
     CHROMIUM: await ensureChromium(),
     WORKBOOK_PACKAGE: tarball,
   });

@@ -1,4 +1,4 @@
-// `npm test`: installs what is missing, and starts the tests with a Node.js that runs TypeScript.
+// `npm test`: installs what is missing, and starts the tests.
 import { join } from "node:path";
 import { ensureInstalled } from "../install/install.mjs";
 import { becomeNode } from "../install/node.mjs";
@@ -6,5 +6,5 @@ import { main, root } from "../run.mjs";
 
 await main(async () => {
   await ensureInstalled();
-  await becomeNode([join(root, "src/tools/testing/run-tests.mjs"), ...process.argv.slice(2)]);
+  becomeNode([join(root, "src/tools/testing/run-tests.mjs"), ...process.argv.slice(2)]);
 });
