@@ -41,15 +41,15 @@ for (const [chapter, own] of Map.groupBy(labs, ({ id }) => id.split("/")[0]))
   });
 
 test("a button leads to the end of a long task", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 420 });
-  const bench = await openLab(page, embedPath, "scheduler/stuck-pending");
+  await page.setViewportSize({ width: 1280, height: 300 });
+  const bench = await openLab(page, embedPath, "network-model/nine-proofs");
   const more = bench.locator(".lab-more > button");
   await expect(more).toBeVisible();
   await expect(async () => {
     await more.click();
     await expect(more).toBeHidden({ timeout: 1000 });
   }).toPass();
-  await expect(bench.locator("[data-action=answer]")).toBeInViewport();
+  await expect(bench.getByRole("button", { name: "worker-2", exact: true })).toBeInViewport();
 });
 
 test("a phone leads to the rest of a shortened label", async ({ page }) => {

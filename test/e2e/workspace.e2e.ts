@@ -314,14 +314,14 @@ test("a task's command runs, and a broken rule comes without praise and goes wit
   await bench.getByRole("button", { name: "Whole task" }).click();
   await bench.locator(".lab-drawer").getByRole("button", { name: "Run" }).click();
   await expect(screenOf(bench)).toContainText("wget");
-  await type(bench, "kubectl delete service quotes");
+  await type(bench, "kubectl delete pod quotes --now");
   await expect(captionOf(bench)).toContainText("This lab does not allow that.");
   await expect(bench.locator(".lab-praise")).toHaveCount(0);
   await openMenu(bench);
   await bench.getByRole("button", { name: "Start over", exact: true }).click();
   await confirmQuestion(page);
   await expect(captionOf(bench)).not.toContainText("This lab does not allow that.");
-  await expect(screenOf(bench)).not.toContainText("delete service");
+  await expect(screenOf(bench)).not.toContainText("delete pod");
 });
 
 test("a slow repair shows in its test run, and later in the learner's own cluster", async ({ page }) => {

@@ -112,7 +112,7 @@ export function maskOutput(text: string): string {
     .replaceAll(/etcd-\d(:2379(?:, ID, VERSION| \| ID \| VERSION))/g, "etcd-N$1");
 }
 
-if (process.argv[1]?.endsWith("parity/etcd.ts") === true) {
+if (import.meta.main) {
   const only = process.argv[process.argv.indexOf("--only") + 1] ?? "";
   const { compared, differences } = compare();
   for (const { scene, line, expected, found } of differences) {
