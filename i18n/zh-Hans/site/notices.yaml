@@ -98,10 +98,6 @@ checkNotLoaded:
   source: uzdoib
   linted: qag7wc
   text: 模拟器的一部分未能下载。请检查网络连接后重试，或刷新页面
-noAnswer:
-  source: hhhcos
-  linted: xr53js
-  text: 集群没有响应。
 restarted:
   source: ugro5k
   linted: icubug
@@ -110,10 +106,6 @@ takenBack:
   source: 6wc913
   linted: 9crte9
   text: 已撤回：{line}
-noProgress:
-  source: ziaznu
-  linted: 1td5sp
-  text: 模拟已连续 {seconds} 秒没有进展，因此被停止
 exportIncomplete:
   source: p1898a
   linted: 68r3yu

@@ -1,4 +1,4 @@
-import { noticesText } from "../../text/notices.ts";
+import { workerText } from "../../text/worker.ts";
 import type { ArgsOf, Failure, ProgressOf, Reply, ResultOf } from "../protocol/calls.ts";
 import type { Methods, Unanswered } from "./engine-worker.ts";
 import { newWorker, returnWorker } from "./new-worker.ts";
@@ -36,5 +36,5 @@ export function resultOf<Result>(reply: Reply<Result>): Result | Failure {
 
 export function failureIn(reply: Unanswered): Failure {
   if (reply.kind === "failed") return reply;
-  return { kind: "failed", message: reply.kind === "stopped" ? noticesText.noProgress(reply) : noticesText.noAnswer() };
+  return { kind: "failed", message: reply.kind === "stopped" ? workerText.noProgress(reply) : workerText.noAnswer() };
 }

@@ -1,5 +1,6 @@
 import type { PlayedSchedule } from "@workbook/labs";
 import { noticesText } from "../../text/notices.ts";
+import { workerText } from "../../text/worker.ts";
 import type { Reply } from "../protocol/calls.ts";
 import { isLoadFailure } from "../protocol/load-failure.ts";
 import type { EvaluationOutcome, EvaluationRequest, OnProgress, RunResults } from "../protocol/evaluation.ts";
@@ -114,7 +115,7 @@ async function grade(
 
 function outcomeOf(reply: Reply<EvaluationOutcome>): EvaluationOutcome {
   if (reply.kind === "done") return reply.value;
-  if (reply.kind === "stopped") return { kind: "failed", message: noticesText.noProgress(reply) };
+  if (reply.kind === "stopped") return { kind: "failed", message: workerText.noProgress(reply) };
   if (reply.kind === "failed" && isLoadFailure(reply.message))
     return { kind: "failed", message: noticesText.checkNotLoaded() };
   return reply;

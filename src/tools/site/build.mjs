@@ -37,7 +37,8 @@ export async function ensureBuilt(observer = { onLine: console.log }, readersDir
   if (isBuilt(digest)) return;
   observer.onLine("Building the site …");
   removeFile(stamp);
-  const args = [...NODE_FLAGS, ...HEAP_FLAGS, "src/tools/site/build-site.ts"];
+  // Node.js has a `localStorage` too, and would warn when a page that is rendered asks for it.
+  const args = [...NODE_FLAGS, ...HEAP_FLAGS, "--no-webstorage", "src/tools/site/build-site.ts"];
   if (readersDirectory !== undefined) args.push(readersDirectory);
   const code = await runWithLines(process.execPath, args, observer, { ...nodeEnv(), NODE_ENV: "production" });
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
