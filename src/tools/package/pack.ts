@@ -69,7 +69,7 @@ function selfContained(declarations: string, directory: string): string {
       return `"./${posix.relative(directory, target)}"`;
     })
     .replaceAll(
-      /^import (?:type )?(\w+) from "(\.[^"]*\.json)";$/gm,
+      /^import (?:type )?(\w+) from "(\.[^"]*\.json)"(?: with \{ type: "json" \})?;$/gm,
       (_, name: string, file: string) => `declare const ${name}: ${read(directory, file)};`,
     );
 }
