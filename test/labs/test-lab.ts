@@ -22,7 +22,7 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
-import { gradesKnownAnswers } from "../../src/tools/testing/tiers.ts";
+import { gradesKnownAnswers, playsEachLab } from "../../src/tools/testing/tiers.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
@@ -91,6 +91,8 @@ export function testLab(id: string) {
       test("every answer gets its recorded verdict", () => {
         expect(verdictsOn(others(), grader), advice).toEqual(recorded);
       });
+    }
+    if (playsEachLab()) {
       if (lab.predictions.length > 0)
         test("a wrong prediction replays the run that produced the truth", async () =>
           (await replays()).expectPredictionReplays(grader));

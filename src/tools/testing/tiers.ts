@@ -63,7 +63,17 @@ export function tierOf(file: string): Tier {
   return PATHS.find(([glob]) => matchesGlob(file, glob))?.[1] ?? "main";
 }
 
-/** The shorter tiers grade only a lab's reference and starter, and no answer to a quiz. A run of chosen paths has no tier. */
+/** The main tier grades only a lab's reference and starter, and no answer to a quiz. */
 export function gradesKnownAnswers(): boolean {
-  return (process.env["TEST_TIER"] ?? "all") === "all";
+  return currentTier() !== "main";
+}
+
+/** Only the last tier also plays each lab as the page does, with its pictures and replays. */
+export function playsEachLab(): boolean {
+  return currentTier() === "all";
+}
+
+/** A run of chosen paths has no tier, and does everything. */
+function currentTier(): string {
+  return process.env["TEST_TIER"] ?? "all";
 }
