@@ -87,7 +87,8 @@ export default defineConfig({
     // The background run has fewer, because each takes a gigabyte.
     maxWorkers: Math.max(2, isInBackground ? Math.floor(cores / 2) : cores - 1),
     // Most of what a simulation allocates is garbage a step later, so a larger young generation saves collections.
-    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
+    // The `sessionStorage` of Node.js would carry work from one simulated browser to the next.
+    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64", "--no-webstorage"],
     setupFiles: [
       "./test/setup/property-seed.ts",
       "./test/setup/quick-loading.ts",
