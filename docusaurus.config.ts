@@ -5,6 +5,7 @@ import type { Config } from "@docusaurus/types";
 import type * as Classic from "@docusaurus/theme-classic";
 import type { UserThemeConfig } from "@docusaurus/theme-common";
 import remarkCjkFriendly from "remark-cjk-friendly";
+import redirects from "./docs/redirects.json" with { type: "json" };
 import about from "./package.json" with { type: "json" };
 import { RESTORE_SOURCE_NOTES } from "./src/features/book/chapter/source-notes.ts";
 import { RESTORE_DOCK } from "./src/workbench/dock/root-attributes.ts";
@@ -113,6 +114,10 @@ const config: Config = {
       } satisfies Docs.Options,
     ],
     "@docusaurus/plugin-content-pages",
+    [
+      "@docusaurus/plugin-client-redirects",
+      { redirects: Object.entries(redirects).map(([from, to]) => ({ from, to })) },
+    ],
     ["@docusaurus/plugin-sitemap", { lastmod: null }],
     // With options, because knip would call a bare function without a context.
     [sitePlugin, {}],
@@ -159,7 +164,7 @@ const config: Config = {
           to: "/map/",
           label: frameText.book(),
           position: "left",
-          activeBaseRegex: `^${baseUrl}(${language}/)?(map|start|${bookDirectories.join("|")})/`,
+          activeBaseRegex: `^${baseUrl}(${language}/)?(map|${bookDirectories.join("|")})/`,
         },
         {
           to: "/practice/",

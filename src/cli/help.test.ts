@@ -11,10 +11,7 @@ import help from "./text/en/help.json" with { type: "json" };
 const INTRODUCTION = `---
 # Generated from src/cli/text/en/help.json by src/cli/help.test.ts. Do not edit.
 description: The commands of the workbook command line, its languages and its exit codes.
-moved:
-${Object.keys(usages())
-  .map((name) => `  ${name}: "#commands"\n`)
-  .join("")}---
+---
 
 # Command reference
 

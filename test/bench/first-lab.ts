@@ -6,7 +6,7 @@ import type { Browser } from "@playwright/test";
 import { median } from "./measure.ts";
 import { type Link, linkTo } from "./slow-link.ts";
 
-const CHAPTER = "foundations/first-steps/";
+const CHAPTER = "first-steps/";
 const LAB = "first-steps/run-a-pod";
 const COMMAND = "kubectl run greeter --image=httpd:2.4";
 const READING_MILLIS = 5000;

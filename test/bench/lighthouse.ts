@@ -29,13 +29,7 @@ const flags = [
 
 async function audit(preset: readonly string[]): Promise<LighthouseReport> {
   const args = [
-    ...[
-      "--yes",
-      "lighthouse@13.8.0",
-      `${site.url}life-of-a-pod/probes/`,
-      ...preset,
-      `--chrome-flags=${flags.join(" ")}`,
-    ],
+    ...["--yes", "lighthouse@13.8.0", `${site.url}probes/`, ...preset, `--chrome-flags=${flags.join(" ")}`],
     ...["--only-categories=performance", "--output=json", "--quiet", "--no-enable-error-reporting"],
   ];
   const env = { ...process.env, CHROME_PATH: findChromium() };

@@ -12,7 +12,7 @@ import { top } from "../structure/tree.ts";
 import { compareFirstLab } from "./first-lab.ts";
 import { median } from "./measure.ts";
 
-const CHAPTER = "life-of-a-pod/probes/";
+const CHAPTER = "probes/";
 const LAB = "probes/slow-starter";
 
 const { values, positionals } = parseArgs({

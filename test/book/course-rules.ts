@@ -1,17 +1,13 @@
 // What makes the chapters one course. docs/contributing/write-a-chapter.md gives the reasons.
 import { type Lab, labs, quizzes } from "@workbook/labs";
 import { parse } from "yaml";
-import book from "../../docs/book.json" with { type: "json" };
 import type { ChapterPage, Page } from "../../src/tools/site-data/book.ts";
 import { blocksOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { countAnswers, isHandsOn } from "../../src/cards/estimates.ts";
-import { labsIn, levelTagsIn, movedFrom, questionsIn, quizTagsIn } from "../../src/tools/site-data/placement.ts";
+import { labsIn, levelTagsIn, questionsIn, quizTagsIn } from "../../src/tools/site-data/placement.ts";
 import { readLevels } from "../../src/lab-files/level-files.ts";
-import anchors from "../released/anchors.json" with { type: "json" };
 
 const CORE = { labs: 5, answers: 6 };
-/** The build ends these chapters with a section for the incident of their part. */
-const LAST_OF_PARTS = new Set(book.parts.map(({ chapters }) => chapters.at(-1)?.id));
 
 /** The levels and labs that have a box on the page. */
 export function labsOf(page: Page): readonly Lab[] {
@@ -38,7 +34,6 @@ export function courseProblems(page: Page, pages: readonly Page[]): readonly str
     /In this chapter,? you/.test(page.text) && 'the opening has the formula "In this chapter you"',
     ...quizTagsIn(page).flatMap(({ only = [] }) => only.map((id) => !shown.includes(id) && `no question ${id}`)),
     ...shown.map((id, index) => shown.indexOf(id) !== index && `two questions have the anchor quiz-${id}`),
-    ...anchorProblems(page, pages),
     ...(hasLevels ? levelProblems(page, explorable?.text) : []),
     ...(page.isCore ? coreProblems(page as ChapterPage, pages) : []),
   ].filter((problem) => problem !== false);
@@ -53,20 +48,6 @@ function levelProblems(page: Page, opening: string | undefined): readonly (strin
     ...labsIn(page).map(({ id }) => series.includes(id) && `the level ${id} is offered again as a lab`),
     opening === undefined && "no explorable opens the chapter",
     Object.keys(controls).length > 1 && "the first explorable has more than one control",
-  ];
-}
-
-function anchorProblems(page: Page, pages: readonly Page[]): readonly (string | false)[] {
-  const has = (chapter: string, anchor: string): boolean =>
-    (anchor === "incident" && LAST_OF_PARTS.has(chapter)) ||
-    pages.some(({ id, text }) => id === chapter && (anchor === "" || text.includes(`{/* #${anchor} */}`)));
-  const moved = movedFrom(page);
-  const released = (anchors as Record<string, string>)[page.id]?.split(" ") ?? [];
-  return [
-    ...released.map(
-      (id) => !has(page.id, id) && !moved.some(([old]) => old === id) && `the released anchor ${id} needs \`moved\``,
-    ),
-    ...moved.map(([old, chapter, id]) => !has(chapter, id) && `moved: ${old} leads to the missing ${chapter}#${id}`),
   ];
 }
 

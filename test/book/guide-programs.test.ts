@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import * as engine from "../../engine/public.ts";
 import * as labs from "../../labs/public.ts";
 import { usages } from "../../src/cli/help.ts";
-import { readManual } from "../../src/tools/site-data/manual.ts";
+import { readManual } from "./manual.ts";
 import { top } from "../structure/tree.ts";
 
 test.each(Object.entries({ engine, labs }))("the manual lists the values that %s publishes", (module, published) => {

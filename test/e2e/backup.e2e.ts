@@ -31,7 +31,7 @@ async function expectOutput(bench: Locator, line: string, output: string): Promi
 for (const [place, address] of Object.entries({
   "a new incident": `/incidents/?incident=${INCIDENT.replace("incident/", "")}`,
   "the playground": "/playground/",
-  "a dock": "/foundations/first-steps/",
+  "a dock": "/first-steps/",
 })) {
   test(`text in nano survives a reload in ${place}`, async ({ page }) => {
     await page.goto(address);

@@ -81,7 +81,7 @@ async function solve(page: Page, lab: (typeof labs)[number]): Promise<void> {
 }
 
 test.describe("the pages beside the chapters", () => {
-  for (const path of ["/", "/start/", "/map/", "/exam/", "/claims/", "/claims/002/", "/glossary/", "/progress/"]) {
+  for (const path of ["/", "/map/", "/exam/", "/claims/", "/claims/002/", "/glossary/", "/progress/"]) {
     test(`${path} is readable for everybody`, AXE, async ({ page }) => {
       await page.goto(path);
       await expect(page.locator("h1")).toBeVisible();
@@ -106,7 +106,7 @@ test.describe("the pages beside the chapters", () => {
         };
         requestAnimationFrame(look);
       });
-      await page.goto("/life-of-a-pod/probes/", { waitUntil: "networkidle" });
+      await page.goto("/probes/", { waitUntil: "networkidle" });
       await hydrateAll(page);
       await expect(page.locator(".lab-open:disabled, .quiz-served")).toHaveCount(0);
       await expect(page.getByRole("button", { name: "Run", exact: true }).first()).toBeEnabled();
@@ -121,7 +121,7 @@ test.describe("the pages beside the chapters", () => {
       await held;
       await route.continue();
     });
-    await page.goto("/life-of-a-pod/probes/", { waitUntil: "commit" });
+    await page.goto("/probes/", { waitUntil: "commit" });
     const folded = page.locator("details.folded").first();
     await folded.locator("summary").click();
     await expect(folded).toHaveAttribute("open");
@@ -134,7 +134,7 @@ test.describe("the pages beside the chapters", () => {
   test("a lab or a quiz is hydrated when it comes near, and all of them for the keyboard", async ({ page }) => {
     const fetched: string[] = [];
     page.on("request", (request) => fetched.push(request.url()));
-    await page.goto("/life-of-a-pod/probes/#lab-probes-slow-starter");
+    await page.goto("/probes/#lab-probes-slow-starter");
     await expect(labOf(page, "probes/slow-starter").locator(".lab-open")).toBeEnabled();
     await expect(page.locator("#lab-probes-slow-starter")).toBeInViewport();
     expect(fetched.filter((url) => /quiz-|database-down|engine-/.test(url))).toEqual([]);
@@ -148,7 +148,7 @@ test.describe("the pages beside the chapters", () => {
   });
 
   test("source notes are hidden until asked for, stay shown, and lead to the claims", async ({ page }) => {
-    await page.goto("/life-of-a-pod/probes/");
+    await page.goto("/probes/");
     const note = page.locator(".source-note[data-source-notes]").first();
     await expect(note).toBeAttached();
     await expect(page.locator("[data-source-notes]:visible")).toHaveCount(0);

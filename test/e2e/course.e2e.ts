@@ -3,7 +3,7 @@ import { labs, quizzes } from "@workbook/labs";
 import { readLevels } from "../../src/lab-files/level-files.ts";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
-import { labsIn, makeForwards, pageOfLab } from "../../src/tools/site-data/placement.ts";
+import { labsIn, pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
 import {
   axe,
@@ -107,14 +107,8 @@ test("a phone's first screen has the two ways in, and no other link", async ({ p
   await expect(page).toHaveURL(readChapters(top)[0]!.path);
 });
 
-test("old links follow a heading and a lab to another chapter", async ({ page }) => {
+test("old links follow a lab to another chapter", async ({ page }) => {
   const pathOf = (id: string) => pages.find((one) => one.id === id)!.path;
-  const [old, moved] = Object.entries(makeForwards(pages, quizzes, labs)).find(
-    ([from, to]) => /#(?!lab-|quiz-)/.test(from) && !to.endsWith("#"),
-  )!;
-  await page.goto(old.replace(/^[^#]+/, pathOf));
-  await expect(page).toHaveURL(moved);
-
   const guests = pages.flatMap((one) => labsIn(one).filter((lab) => !lab.id.startsWith(`${one.id}/`)));
   const { id } = guests.find((lab) => pages.some((one) => lab.id.startsWith(`${one.id}/`)))!;
   await page.goto(`${pathOf(id.split("/")[0]!)}?lab=${id}`);

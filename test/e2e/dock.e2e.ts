@@ -3,7 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import { addInitScript } from "./support/init-script.ts";
 import { axe, AXE, confirmQuestion, expect, hydrateAll, screenOf, test, type } from "./support/page.ts";
 
-const chapter = "/foundations/first-steps/";
+const chapter = "/first-steps/";
 
 for (const viewport of [
   { width: 1280, height: 720 },
@@ -52,7 +52,7 @@ test("a chapter has its figure in the text, and the last of its commands opens t
 });
 
 test("the chapter on etcd shows its members", async ({ page }) => {
-  await page.goto("/one-to-ten/etcd/");
+  await page.goto("/etcd/");
   await page.getByRole("button", { name: "Run", exact: true }).first().click();
   await expect(page.locator(".dock .wb-view")).toContainText("etcd-3");
 });
@@ -68,7 +68,7 @@ async function settle(page: Page): Promise<void> {
 }
 
 test("opening and closing the cluster keeps the reader's place", async ({ page }) => {
-  await page.goto("/life-of-a-pod/probes/");
+  await page.goto("/probes/");
   await hydrateAll(page);
   // Safari has no scroll anchoring, which would hide a part of the error.
   await page.addStyleTag({ content: "* { overflow-anchor: none }" });

@@ -47,7 +47,7 @@ test("a dropped directory leads to a failure, its replay, the patch and a pass",
   await page.getByRole("checkbox", { name: "store/values-live.yaml" }).press("Space");
   await expect(cell("failed")).toBeVisible();
   await expect(detail).toContainText("has no readiness probe");
-  await expect(detail.locator(".drill-cause a").first()).toHaveAttribute("href", "/life-of-a-pod/probes/");
+  await expect(detail.locator(".drill-cause a").first()).toHaveAttribute("href", "/probes/");
   await expect(detail.locator(".drill-count")).toHaveText(/^[1-9]\d* lost$/);
   await expect(detail.locator(".drill-picture")).toContainText("not listening");
   await detail.getByRole("slider").press("Home");

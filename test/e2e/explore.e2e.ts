@@ -35,7 +35,7 @@ const CASES: readonly (readonly [string, string, readonly Change[], string])[] =
   ["explore/pod-cidrs", "No Pod CIDR for 2", [nudge("Node prefix", "ArrowRight")], "grow to 8 nodes"],
   ["explore/connections-or-requests", "Every request goes to", [choose("Request")], "Each Pod gets a third"],
   ["explore/restart-loop", "Restart loop", [nudge("failureThreshold", "End")], "No restarts"],
-  ["life-of-a-pod/termination", "requests fail", [choose("Quiet")], "Hardly any fail"],
+  ["termination", "requests fail", [choose("Quiet")], "Hardly any fail"],
   ["explore/lost-requests", "No sleep is long enough", [choose("Close on SIGTERM")], "A clean shutdown"],
 ];
 
@@ -129,7 +129,7 @@ test("a live figure in a chapter loads the engine only once the reader acts, and
   page,
 }) => {
   await page.setViewportSize(WIDE);
-  await page.goto("/one-to-ten/etcd/");
+  await page.goto("/etcd/");
   await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
   await page.waitForLoadState("networkidle");
   const figure = page.locator("figure[data-explorable=raft] .explore");
@@ -146,7 +146,7 @@ test("a live figure in a chapter loads the engine only once the reader acts, and
 test("a name has the same color in the text and in a small figure, which needs no engine", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("/life-of-a-pod/probes/");
+  await page.goto("/probes/");
   const name = page.locator(".markdown > p > code", { hasText: /^wiki$/ }).first();
   await expect(name).toHaveAttribute("data-color", "blue");
   const figure = page.locator("[data-explorable=probe-a-hang]");
@@ -161,7 +161,7 @@ test("a name has the same color in the text and in a small figure, which needs n
 
 test("a figure has its first result without scripts", async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
-  await page.goto(`${baseURL}/life-of-a-pod/probes/`);
+  await page.goto(`${baseURL}/probes/`);
   await expect(page.locator("figure[data-explorable=restart-loop]")).toContainText("Restart loop");
   await expect(page.locator("figure[data-explorable=restart-loop] [data-phase=starting]")).toHaveCount(4);
   await page.close();

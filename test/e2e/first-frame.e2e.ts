@@ -46,7 +46,7 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     const { loaded, release } = await holdBack(page);
     // At the top of the page, the opening figure would load its scripts if it started before the scrolling.
-    await page.goto("/foundations/first-steps/#lab-first-steps-run-a-pod", { waitUntil: "domcontentloaded" });
+    await page.goto("/first-steps/#lab-first-steps-run-a-pod", { waitUntil: "domcontentloaded" });
     const box = await scrollToHydrated(labOf(page, id));
     await box.getByRole("button", { name: "Start the lab" }).click();
     const lab = page.getByRole("dialog");

@@ -31,13 +31,10 @@ test(
     await page.goto(`${BASE}custom-labs/`);
     await expect(page.getByText("This site has no custom labs")).toBeVisible();
 
-    await page.goto(`${BASE}life-of-a-pod/probes/`);
+    await page.goto(`${BASE}probes/`);
     expect(await linksOutside()).toEqual([]);
     await page.getByRole("searchbox", { name: "Search" }).fill("startup probe");
-    await expect(page.locator(".search-results a").first()).toHaveAttribute(
-      "href",
-      new RegExp(`^${BASE}life-of-a-pod/`),
-    );
+    await expect(page.locator(".search-results a").first()).toHaveAttribute("href", new RegExp(`^${BASE}\\w`));
 
     await page.goto(`${BASE}embed/?lab=first-steps/run-a-pod`);
     const bench = page.locator("[data-bench]");
@@ -47,9 +44,9 @@ test(
     await bench.getByRole("button", { name: "What should I look at?" }).click();
     await expect(bench).toContainText("No Pod named greeter");
 
-    await page.goto(`${BASE}life-of-a-pod/probes/`);
+    await page.goto(`${BASE}probes/`);
     await page.getByRole("link", { name: "中文" }).click();
-    await expect(page).toHaveURL(`${BASE}zh-Hans/life-of-a-pod/probes/`);
+    await expect(page).toHaveURL(`${BASE}zh-Hans/probes/`);
     await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
     expect(await linksOutside()).toEqual([]);
     await page.goto(`${BASE}zh-Hans/embed/?lab=first-steps/run-a-pod`);

@@ -26,7 +26,7 @@ test("a result in a source note shows that note, also after a reload, and stores
   await expect(note).toBeInViewport();
   await page.reload();
   await expect(note).toBeInViewport();
-  await visit(page, "/life-of-a-pod/probes/");
+  await visit(page, "/probes/");
   await expect(note).toBeHidden();
 });
 
@@ -122,7 +122,7 @@ test("the other language opens at the same question, the same term and the open 
   await page.locator("#taint").evaluate((term) => term.scrollIntoView({ behavior: "instant" }));
   await switchLanguage();
   await expect(page.locator("#taint")).toBeInViewport();
-  await visit(page, "/foundations/first-steps/");
+  await visit(page, "/first-steps/");
   await page.getByRole("button", { name: "Show the cluster" }).click();
   await switchLanguage();
   await expect(page.locator("[data-bench] .dock")).toBeVisible();
@@ -132,11 +132,11 @@ test("after a link inside the site, a chapter's figures are there before their c
   const tops = (): Promise<readonly number[]> =>
     page.locator(".markdown > h2").evaluateAll((all: HTMLElement[]) => all.map(({ offsetTop }) => offsetTop));
   await page.route(/\.json$/, () => undefined);
-  await page.goto("/one-to-ten/cni/");
+  await page.goto("/cni/");
   await page.evaluate(() => document.fonts.ready);
   const served = await tops();
   await visit(page, "/map/");
-  await page.locator('main a[href="/one-to-ten/cni/"]').first().click();
+  await page.locator('main a[href="/cni/"]').first().click();
   await expect(page.locator("figure[data-explorable] svg").first()).toBeVisible();
   await expect.poll(tops).toEqual(served);
 });

@@ -1,4 +1,5 @@
 // The site in its second language: what the two share, and the way from one to the other.
+import redirects from "../../docs/redirects.json" with { type: "json" };
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
@@ -24,8 +25,9 @@ test("every page exists in Chinese, with the notice, and its links and files res
     const html = readFileSync(join(top, "build", CHINESE, path, "index.html"), "utf8");
     const addresses = [...html.matchAll(/<(?:a|img|script|link)\s[^>]*?(?:href|src)="?(\/[^\s"#?>]*)[^>]*>/g)];
     const stray = addresses.filter(([tag, url = ""]) => !chinese.has(url) && !/hreflang=/i.test(tag));
-    // Two are a workbench without text or footer, and the third only redirects.
-    const hasNotice = ["/embed/", "/playground/", "/answers/"].includes(path) || html.includes("未经中文母语者审校");
+    // These two are a workbench without text or footer.
+    const hasNotice =
+      ["/embed/", "/playground/", ...Object.keys(redirects)].includes(path) || html.includes("未经中文母语者审校");
     return [...stray.map(([, url]) => `${path}: ${url}`), ...(hasNotice ? [] : [`${path}: no notice`])];
   });
   expect(problems).toEqual([]);
@@ -75,7 +77,7 @@ test("the switch keeps the page, the position and the color scheme", async ({ pa
 
 test("a lab that is solved in Chinese is solved in English @ci", async ({ page }) => {
   const id = "first-steps/run-a-pod";
-  const path = "/foundations/first-steps/";
+  const path = "/first-steps/";
   const bench = await openLab(page, CHINESE + path, id);
   await captionOf(bench).locator(".button-text").click();
   await expect(captionOf(bench)).toContainText("没有名为 greeter");

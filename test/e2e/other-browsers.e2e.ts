@@ -33,7 +33,7 @@ function controlsOf(browser: Browser) {
 
 async function solveLab(browser: Browser): Promise<void> {
   const { find, waitFor, click, type } = controlsOf(browser);
-  await browser.goto("/foundations/first-steps/#lab-first-steps-run-a-pod");
+  await browser.goto("/first-steps/#lab-first-steps-run-a-pod");
   await click('[data-lab="first-steps/run-a-pod"] .lab-open:enabled');
   await click('[data-bench="first-steps/run-a-pod"] .xterm-screen');
   for (const line of labOf("first-steps/run-a-pod")?.solution.commands ?? []) await type(line + ENTER);
@@ -42,7 +42,7 @@ async function solveLab(browser: Browser): Promise<void> {
     "underline",
   );
 
-  await browser.goto("/life-of-a-pod/probes/?dock=probes/slow-starter");
+  await browser.goto("/probes/?dock=probes/slow-starter");
   await click("[data-bench] .wb-text");
   await waitFor(".monaco-editor .view-line");
   await click(".wb-apply");

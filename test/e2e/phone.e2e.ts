@@ -31,7 +31,7 @@ for (const [viewport, rows] of [
       page,
     }) => {
       await page.setViewportSize(viewport);
-      await page.goto(`/one-to-ten/${chapter}/`);
+      await page.goto(`/${chapter}/`);
       await page.locator(".commands-run:visible").first().click();
       const bench = page.locator("[data-bench]");
       const expectRows = (): Promise<void> =>

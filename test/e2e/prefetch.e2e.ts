@@ -14,7 +14,7 @@ test(
         "request",
         (request) => void (/\/assets\/.*\.(?:js|json)$/.test(request.url()) && requested.push(request.url())),
       );
-    await page.goto("/foundations/first-steps/");
+    await page.goto("/first-steps/");
     // The chapter's own cluster is fetched last.
     await expect.poll(() => requested.join(" ")).toContain("bench-play");
     expect(page.workers()).toEqual([]);

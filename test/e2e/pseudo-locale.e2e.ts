@@ -90,7 +90,7 @@ test("a chapter and a checked lab show no English from outside the catalogs", as
   // The HTML of the first page is in English, so the chapter is opened from another one.
   await page.goto("/map/");
   await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
-  await page.locator('.chapter-list a[href="/foundations/deployments/"]').first().click();
+  await page.locator('.chapter-list a[href="/deployments/"]').first().click();
   await expect(page.locator(".view-figure .view").first()).toBeVisible();
   const inViews = await textsOf(page, ".view-figure .view > :not(.visually-hidden)");
   await page.goBack();

@@ -80,10 +80,10 @@ test(
 );
 
 test("ticks are saved by a link too, but only reading an answer adds nothing to the review", async ({ page }) => {
-  await page.goto("/answers/?series=probes");
+  await page.goto("/questions/?series=probes");
   await page.getByRole("button", { name: "Show the answer" }).click();
   await page.getByRole("link", { name: "Take the quiz" }).click();
-  await page.goto("/answers/?series=cni");
+  await page.goto("/questions/?series=cni");
   await page.getByRole("button", { name: "Show the answer" }).click();
   await page.getByRole("checkbox").first().check();
   await page.getByRole("link", { name: "Print or save all answers" }).click();
@@ -92,7 +92,7 @@ test("ticks are saved by a link too, but only reading an answer adds nothing to 
 
 test("a chapter's answer opens with one click, fits the window, and can then be ticked", AXE, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/one-to-ten/etcd/#summary");
+  await page.goto("/etcd/#summary");
   const box = page.locator(".chapter-question");
   await box.locator("summary").click();
   await expect(box.getByRole("checkbox").first()).toBeEnabled();

@@ -18,7 +18,7 @@ for (const source of SOURCES)
     await expect(page.locator(".flashcard h2")).toContainText(QUESTION);
     await page.goto(`/answers/?series=${FIRST}`);
     await expect(page.locator(".flashcard h2")).toContainText(QUESTION);
-    await page.goto("/answers/");
+    await page.goto("/questions/?subjects");
     await expect(page.locator("main")).toContainText(QUESTION);
     expect(await downloadText(page, "Save as Markdown")).toContain(QUESTION);
 
@@ -37,14 +37,13 @@ test("a tab of 0.9.0 keeps its round with a series' card, and its cluster", asyn
   await expectSolved(await labAt(page, "termination/catch-it-terminating"));
 });
 
-test("the links in the saved answers of 0.9.0 open their levels and sections", async ({ page }) => {
+test("the links in the saved answers of 0.9.0 open their levels and chapters", async ({ page }) => {
   const links = readReleased(`${STORED}/interview-answers.md`).match(/(?<=http:\/\/localhost:3100)[^\s)>]+/g) ?? [];
   expect(links).toHaveLength(10);
   for (const link of links) {
     await page.goto(link);
     const [, level] = link.split("?lab=");
-    // A heading that has moved leads to another one.
-    if (level === undefined) await page.waitForFunction(() => document.querySelector(location.hash) !== null);
+    if (level === undefined) await expect(page.locator("article h1")).toBeVisible();
     else await waitForLab(page, level);
   }
 });

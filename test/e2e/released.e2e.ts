@@ -34,6 +34,25 @@ test("every released route is served @ci", async ({ request }) => {
   expect(missing).toEqual([]);
 });
 
+test("a released address leads to today's with its query and hash, in each language @ci", async ({ page }) => {
+  for (const language of ["", "/zh-Hans"]) {
+    await page.goto("/map/");
+    await page.goto(`${language}/one-to-ten/cni/?from=mail#quiz`);
+    await expect(page).toHaveURL(`${language}/cni/?from=mail#quiz`);
+    await page.goBack();
+    await expect(page).toHaveURL("/map/");
+  }
+});
+
+test("a missing page offers search and the contents", async ({ page }) => {
+  await page.goto("/404.html");
+  await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
+  const main = page.locator("main");
+  await expect(main.getByRole("link", { name: "Contents" })).toHaveAttribute("href", "/map/");
+  await main.getByRole("searchbox").fill("preStop");
+  await expect(main.locator(".search-results a").first()).toBeInViewport({ ratio: 1 });
+});
+
 test("stored progress, files and clusters open again @ci", async ({ page }) => {
   await page.goto("/start/");
   await fill(page, "localStorage", "stored/local-storage.json");

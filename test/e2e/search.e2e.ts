@@ -110,11 +110,11 @@ test("Chinese search finds chapters by a long word, a synonym, English, full-wid
 test("search leads from a term to the section that introduces it", async () => {
   const index = await indexAt("/");
   for (const [text, url] of [
-    ["CNI", "/one-to-ten/cni/#read-the-configuration"],
-    ["readiness probe", "/life-of-a-pod/probes/#readiness-should-this-pod-get-traffic"],
-    ["taint", "/control-plane/scheduling-methods/#dedicate-nodes"],
-    ["ConfigMap", "/foundations/configuration/#keep-settings-in-a-configmap"],
-    ["CrashLoopBackOff", "/foundations/first-steps/#troubleshooting"],
+    ["CNI", "/cni/#read-the-configuration"],
+    ["readiness probe", "/probes/#readiness-should-this-pod-get-traffic"],
+    ["taint", "/scheduling-methods/#dedicate-nodes"],
+    ["ConfigMap", "/configuration/#keep-settings-in-a-configmap"],
+    ["CrashLoopBackOff", "/first-steps/#troubleshooting"],
   ])
     expect.soft((await findPages(index, text))[0].url).toBe(url);
   expect((await findPages(index, "kube-proxy"))[0].url).toMatch(/\/kube-proxy\/(?!#troubleshooting)/);

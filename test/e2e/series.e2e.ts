@@ -161,7 +161,7 @@ test("a series' answer fits the window, its missed points enter the review, and 
   await page.getByRole("button", { name: "Show the answer" }).click();
   await expect(page.locator(".flashcard")).toContainText("SIGKILL");
 
-  await page.goto("/answers/");
+  await page.goto("/questions/?subjects");
   await expect(page.locator(".asked")).toHaveCount(9);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as Markdown" }).click();

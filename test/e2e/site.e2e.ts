@@ -114,7 +114,7 @@ test("commands and their output can be read to their end at any width", async ({
 });
 
 test("a wide table keeps each row on one line, and wraps on request", async ({ page }) => {
-  await openFully(page, "/foundations/first-steps/");
+  await openFully(page, "/first-steps/");
   const table = page.locator(".theme-code-block", { hasText: "NOMINATED NODE" }).first();
   await table.scrollIntoViewIfNeeded();
   await expect.poll(() => overflowOf(table.locator("pre"))).toBeGreaterThan(0);
@@ -124,7 +124,7 @@ test("a wide table keeps each row on one line, and wraps on request", async ({ p
 
 test("a folded wait is copied with its block, and shown on request", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await openFully(page, "/foundations/first-steps/");
+  await openFully(page, "/first-steps/");
   const block = page.locator(".commands", { hasText: "kubectl apply -f web.yaml" }).first();
   const lines = page.locator(".token-line:visible", { hasText: /Ready pod\/web$|pod\/web condition met/ });
   await expect(lines).toHaveCount(0);

@@ -94,7 +94,7 @@ test.describe("with the built site's scripts", () => {
     page,
     request,
   }) => {
-    const path = "/foundations/first-steps/";
+    const path = "/first-steps/";
     const rendered = await (await request.get(path)).text();
     const entries = rendered.match(/assets\/\w+\/(?:styles|runtime~main|main)\.\w+\.\w+/g)!;
     const i18n = { currentLocale: "en", defaultLocale: "en", localeConfigs: {} } as I18n;

@@ -89,7 +89,7 @@ test("a lab works without any storage, and says that nothing is saved", async ({
 test("an updated lab keeps the earlier files and result @ci", async ({ page }) => {
   const work = { version: 0, passed: true, points: 7, maxPoints: 7, attempts: 1, hints: 0, savedAt: 1, answers: {} };
   const labs = { [id]: { ...work, files: { "pods.yaml": "# earlier\n", "gone.yaml": "" } } };
-  await page.goto("/start/");
+  await page.goto("/map/");
   const stored = JSON.stringify({ schema: "workbook.progress/v1", items: {}, labs });
   await page.evaluate((text) => localStorage.setItem("workbook.progress", text), stored);
   await page.goto(firstChapter);

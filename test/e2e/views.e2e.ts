@@ -54,7 +54,7 @@ async function expectAccessible(page: Page, view: Locator, within = ".wb-stage")
 test.use({ reducedMotion: "reduce" });
 
 test("Network: the DNAT on the way to a Service, and the drop at a deleted route", AXE, async ({ page }) => {
-  const bench = await openPlayground(page, "/life-of-a-packet/pod-to-service/", "pod-to-service");
+  const bench = await openPlayground(page, "/pod-to-service/", "pod-to-service");
   await setPace(bench, 20);
   await run(
     bench,
@@ -110,7 +110,7 @@ test("Network: what is built with ip appears, and goes with the time control", a
 });
 
 test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment", AXE, async ({ page }) => {
-  const bench = await openPlayground(page, "/life-of-a-pod/probes/", "probes");
+  const bench = await openPlayground(page, "/probes/", "probes");
   await setPace(bench, 20);
   await run(
     bench,
@@ -206,7 +206,7 @@ test(
   "Address, as a figure in a chapter: it follows what is typed without an engine, and explains a mistake",
   AXE,
   async ({ page }) => {
-    await page.goto("/one-to-ten/ip-classes/");
+    await page.goto("/ip-classes/");
     const view = page.locator("figure.view-figure .address").first();
     await view.evaluate((element) => element.scrollIntoView({ behavior: "instant" }));
     // What is typed before the page's script has taken the figure over has no effect.
@@ -228,7 +228,7 @@ test(
 
 test("request dots move at both sizes, and stop with reduced motion", EVERY_FRAME, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  const bench = await openPlayground(page, "/life-of-a-pod/probes/", "probes");
+  const bench = await openPlayground(page, "/probes/", "probes");
   await setPace(bench, 20);
   await run(
     bench,

@@ -70,14 +70,14 @@ assumptions:
     - 工作负载如果需要在两个节点上同时使用一个 ReadWriteOnce 卷，就无法通过。输入中没有的 PVC，在只有一个副本时视为 ReadWriteOnce，有多个副本时视为可共享。
     - 断电的是副本最多的节点。在 Kubernetes 发现之前，发往该节点的请求都会失败，任何清单都无法避免。对于 StatefulSet 或 DaemonSet，节点会在两分钟后恢复。
 kept-connections:
-  source: gdpulq
-  linted: j78isp
+  source: kfcjtu
+  linted: b8146j
   text: |-
     ### 长连接
 
     默认情况下，每个请求都新建连接。加上 `--keep-alive`，或在页面上勾选“**客户端使用长连接**”，客户端就会与每个 Pod 保持繁忙的连接。如果其他服务通过 Service 调用你的应用，或者前面是四层负载均衡器，就应开启。如果所有请求都经过自己跟踪端点的 Gateway 或 Ingress 控制器，则不必开启。
 
-    [等待多久都保护不了这些连接](/life-of-a-pod/termination/#kept-connections)，所以除非程序自己关闭连接，否则 `rollout` 和 `drain` 都会失败。如果程序会像收到 SIGQUIT 的 nginx 那样在响应中带上 `Connection: close`，请传入 `--on-sigterm close`。像 Node.js 的 `server.close()` 那样只停止监听是不够的。
+    [等待多久都保护不了这些连接](/termination/#kept-connections)，所以除非程序自己关闭连接，否则 `rollout` 和 `drain` 都会失败。如果程序会像收到 SIGQUIT 的 nginx 那样在响应中带上 `Connection: close`，请传入 `--on-sigterm close`。像 Node.js 的 `server.close()` 那样只停止监听是不够的。
 patches:
   source: d5s30o
   linted: 4gir45

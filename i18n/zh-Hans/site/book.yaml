@@ -134,3 +134,11 @@ lead.deep-dives:
   source: gqco93
   linted: h54n3w
   text: 想了解更多时再读，前面的章节不依赖它们。
+missing:
+  source: qdqsvw
+  linted: 24vo7o
+  text: 这个页面不存在
+missingLead:
+  source: 2g69n7
+  linted: 5pgftd
+  text: 可以搜索它的主题，或者到目录中查找。

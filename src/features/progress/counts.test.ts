@@ -103,10 +103,10 @@ describe("Continue", () => {
     expect(findResumePoint(after(["custom/shop"]), { page: "gone" })).toBeUndefined();
   });
 
-  test("leads to the section, also of a merged chapter", () => {
+  test("leads to the section, or to the chapter into which its own was merged", () => {
     expect(findResumePoint(after(levels), { page: "etcd", heading: "quiz" })?.path).toBe(`${etcd.path}#quiz`);
     const merged = findResumePoint(noProgress, { page: "one-goal", heading: "summary" });
-    expect([merged?.page.id, merged?.path]).toEqual(["components", expect.stringMatching(/one-goal\/#summary$/)]);
+    expect([merged?.page.id, merged?.path]).toEqual(["components", "/components/"]);
   });
 
   test.each([

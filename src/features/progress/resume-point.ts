@@ -4,7 +4,7 @@ import { anchorOf } from "../../runtime/protocol/card.ts";
 import type { ReadingPosition } from "../../runtime/storage/place.ts";
 import type { Progress } from "../../runtime/storage/progress.ts";
 import type { BookPage } from "../../ui/contents/book.ts";
-import { currentPageOf, pages } from "../../ui/contents/contents.ts";
+import { currentPageOf } from "../../ui/contents/contents.ts";
 import { hasSolved } from "../../ui/contents/series.ts";
 import type { Subject } from "../../ui/contents/subjects.ts";
 
@@ -22,10 +22,9 @@ export function findResumePoint(progress: Progress, stored: ReadingPosition | un
   if (position === undefined || page === undefined) return undefined;
   if (position.lab !== undefined) return resumeLab(progress, page, position.lab);
   if (position.question !== undefined) return { page, path: `${page.path}#quiz-from-${position.question}` };
-  if (position.heading === undefined) return { page, path: page.path };
-  // The page of a merged chapter forwards its headings.
-  const { path } = pages.find(({ id }) => id === position.page) ?? page;
-  return { page, path: `${path}#${position.heading}` };
+  // A heading of a merged chapter is not on the page that took its place.
+  const hasHeading = position.heading !== undefined && position.page === page.id;
+  return { page, path: hasHeading ? `${page.path}#${position.heading}` : page.path };
 }
 
 /** The next open level of the series that was played last, if "Continue" leads to another chapter. */

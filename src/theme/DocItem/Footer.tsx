@@ -1,4 +1,3 @@
-import { useDoc } from "@docusaurus/plugin-content-docs/client";
 import { useLocation } from "@docusaurus/router";
 import { useBookPage } from "@site/src/ui/contents/use-chapter.ts";
 import { useSaveReadingPosition } from "@site/src/ui/contents/reading-position.ts";
@@ -10,7 +9,7 @@ import type { ReactNode } from "react";
 /** No page has the tags or edit links that Docusaurus shows here. The dock takes the place, so that it follows the text for a screen reader. */
 export default function DocItemFooter(): ReactNode {
   const chapter = useBookPage();
-  return chapter === undefined ? <OpenManualPage /> : <OpenChapter key={chapter.id} id={chapter.id} />;
+  return chapter === undefined ? null : <OpenChapter key={chapter.id} id={chapter.id} />;
 }
 
 function OpenChapter({ id }: { readonly id: string }): ReactNode {
@@ -24,9 +23,4 @@ function OpenChapter({ id }: { readonly id: string }): ReactNode {
       <ChapterDock chapter={id} />
     </>
   );
-}
-
-function OpenManualPage(): ReactNode {
-  useForwarding(useDoc().metadata.id);
-  return null;
 }

@@ -96,7 +96,7 @@ function readPageFile(siteDir: string, id: string): Pick<Page, "path" | "text"> 
   const file = fileOfChapter(siteDir, id);
   const text = readFileSync(file, "utf8");
   const path = /^slug: (\/\S+\/)$/m.exec(text)?.[1];
-  if (path === undefined) throw new Error(`${file}:2: expected \`slug: /part/${id}/\` in the front matter`);
+  if (path === undefined) throw new Error(`${file}:2: expected \`slug: /${id}/\` in the front matter`);
   return { path, text };
 }
 

@@ -66,7 +66,6 @@ const CLAIM_IDS = /\s?\(00[0-4]-\d{2,3}(?:,\s00[0-4]-\d{2,3})*\)/g;
 /** The prose that a reader sees by default, without code. */
 export function proseOf(text: string): string {
   return withoutSourceNotes(text)
-    .replace(/^moved:\n(?: .*\n)+/m, "")
     .replace(/^```[\s\S]*?^```$/gm, "")
     .replace(new RegExp(HEADING_ID, "gm"), "")
     .replace(CLAIM_IDS, "");

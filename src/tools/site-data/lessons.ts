@@ -3,7 +3,7 @@ import { titleOf, type Words } from "@workbook/labs";
 import { LAB_INDEX_PATH } from "../../ui/contents/book.ts";
 import type { Lesson, Link } from "../../ui/contents/claim.ts";
 import type { Page } from "./book.ts";
-import { movedFrom, pageOfLab } from "./placement.ts";
+import { pageOfLab } from "./placement.ts";
 
 export interface StoredLesson {
   /** As `PAGE#ANCHOR`, or `PAGE#` for a whole chapter. */
@@ -18,15 +18,12 @@ export function linkLesson({ section, lab }: StoredLesson, pages: readonly Page[
   };
 }
 
-/** Follows a section that has moved. */
 export function linkSection(section: string, pages: readonly Page[]): Link {
   const [id, anchor] = section.split("#");
   const page = pages.find((candidate) => candidate.id === id);
   if (page === undefined) throw new Error(`The book has no page for the section ${section}.`);
   if (anchor === "") return { name: page.title, url: page.path };
   const title = new RegExp(String.raw`^#+ (.+) \{/\* #${anchor} \*/\}$`, "m").exec(page.text)?.[1];
-  if (title !== undefined) return { name: title.replaceAll("`", ""), url: `${page.path}#${anchor}` };
-  const moved = movedFrom(page).find(([old]) => old === anchor);
-  if (moved === undefined) throw new Error(`The book has no section ${section}.`);
-  return linkSection(moved.slice(1).join("#"), pages);
+  if (title === undefined) throw new Error(`The book has no section ${section}.`);
+  return { name: title.replaceAll("`", ""), url: `${page.path}#${anchor}` };
 }

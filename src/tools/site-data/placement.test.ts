@@ -10,7 +10,7 @@ const pages = [
   {
     id: "probes",
     path: "/probes/",
-    text: `---\nmoved:\n  timing: other\n  old: "#new"\n---\n<Quiz chapter="probes" />\n<Quiz chapter="probes" only="${rebuttal}" notes />`,
+    text: `<Quiz chapter="probes" />\n<Quiz chapter="probes" only="${rebuttal}" notes />`,
   },
   {
     id: "other",
@@ -28,10 +28,8 @@ test("a quiz's main tag shows the questions that no other tag lists", () => {
   expect(shown).toEqual([[...rest.map((id) => [id, false]), [rebuttal, true]], [[moved, false]]]);
 });
 
-test("headings, labs and questions are forwarded from their first chapter", () => {
+test("labs and questions are forwarded from their first chapter", () => {
   expect(makeForwards(pages, quizzes, [{ id: "probes/a" }, { id: "probes/unplaced" }])).toEqual({
-    "probes#timing": "/other/#timing",
-    "probes#old": "/probes/#new",
     "#lab-probes-a": "/other/#lab-probes-a",
     "#lab-probes-unplaced": "/labs/#lab-probes-unplaced",
     [`probes#quiz-${moved}`]: `/other/#quiz-${moved}`,

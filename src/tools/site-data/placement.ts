@@ -1,6 +1,5 @@
 // Which page shows which lab and question. An id names the chapter in which it was first published, which need not be that page.
 import type { Item, Lab, Quiz } from "@workbook/labs";
-import { parse } from "yaml";
 import { LAB_INDEX_PATH } from "../../ui/contents/book.ts";
 import { anchorOf } from "../../runtime/protocol/card.ts";
 
@@ -91,15 +90,6 @@ export function questionsIn(page: Text, pages: readonly Text[], quizzes: readonl
   });
 }
 
-/** `moved` in the front matter: for each heading id that has left the page, its chapter and id today. */
-export function movedFrom({ id, text }: Pick<Page, "id" | "text">): readonly (readonly [string, string, string])[] {
-  const { moved = {} } = parse(/^---\n([^]*?)^---$/m.exec(text)?.[1] ?? "{}") as { moved?: Record<string, string> };
-  return Object.entries(moved).map(([old, target]) => {
-    const [chapter, anchor = old] = target.split("#");
-    return [old, chapter === "" ? id : chapter, anchor];
-  });
-}
-
 /** The questions that no page shows. The index of labs has them. */
 export function unplacedQuestions(pages: readonly Text[], quizzes: readonly Quiz[]): readonly PlacedQuestion[] {
   const shown = new Set(pages.flatMap((page) => questionsIn(page, pages, quizzes)).map(({ item }) => item));
@@ -122,7 +112,6 @@ export function makeForwards(
       .filter((page) => page.path !== path && (page.id === chapter || page.formerQuizzes?.includes(chapter)))
       .map((page) => [`${page.id}#quiz-${item.id}`, `${path}#quiz-${anchor}`]);
   return Object.fromEntries([
-    ...Object.entries(forwardHeadings(pages)),
     ...labs.map(({ id }) => [`#${anchorOf(id)}`, addressOfLab(pages, id)]),
     ...pages.flatMap((page) =>
       questionsIn(page, pages, quizzes).flatMap((question) => forwardQuestion(question, page.path, question.item.id)),
@@ -131,18 +120,4 @@ export function makeForwards(
       forwardQuestion(question, LAB_INDEX_PATH, `${question.chapter}/${question.item.id}`),
     ),
   ]) as Record<string, string>;
-}
-
-/** Where each heading under `moved` leads, by `PAGE#ANCHOR`. */
-export function forwardHeadings(
-  pages: readonly Pick<Page, "id" | "path" | "text">[],
-): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    pages.flatMap((page) =>
-      movedFrom(page).map(([old, target, anchor]) => [
-        `${page.id}#${old}`,
-        `${pages.find(({ id }) => id === target)?.path}#${anchor}`,
-      ]),
-    ),
-  );
 }

@@ -24,8 +24,7 @@ import { makeGlossary, readGlossary } from "../../cards/glossary.ts";
 import { readApplication } from "../../lab-files/application.ts";
 import { type DataFile, makeCards } from "../../cards/lab-cards.ts";
 import { storedHashesById } from "../../cards/stored-hashes.ts";
-import { readManual } from "./manual.ts";
-import { forwardHeadings, listedApart, makeForwards, pageOfLab } from "./placement.ts";
+import { listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
 import { linkSection } from "./lessons.ts";
 import { forwardRetiredLabs, linkReplacements, linksOfLab, nameOfSeries } from "./lab-links.ts";
@@ -157,7 +156,7 @@ async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise
   const files = [
     {
       name: "forwards.json",
-      data: { ...makeForwards(pages, quizzes, labs), ...forwardRetiredLabs(), ...forwardHeadings(readManual(siteDir)) },
+      data: { ...makeForwards(pages, quizzes, labs), ...forwardRetiredLabs() },
     },
     { name: "questions.json", data: { ...storedHashesById(quizzes), ...hashInterview(siteDir) } },
     { name: "home.json", data: resultOf({ kind: "home" }) },

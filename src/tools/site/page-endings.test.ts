@@ -30,7 +30,7 @@ test("the subjects end with their incident", () => {
 });
 
 test("an outage leads on to the chapter after the one that it follows", () => {
-  expect(ended(endOutages, "outage-dashboards").at(-1)).toContain('"/applications/monitoring/"');
+  expect(ended(endOutages, "outage-dashboards").at(-1)).toContain('"/monitoring/"');
   expect(ended(endOutages, "probes")).toHaveLength(2);
 });
 

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
+import redirects from "../../../docs/redirects.json" with { type: "json" };
 import { removePath } from "../../disk/files.mjs";
 import {
   CELL_BREAK,
@@ -28,7 +29,8 @@ export function writeSearchIndex({ siteDir, outDir }: Readonly<Record<"siteDir" 
   const copies = mkdtempSync(join(tmpdir(), "workbook-search-"));
   const output = join(outDir, "pagefind");
   const mergedPages = pages.filter(({ into }) => into !== undefined);
-  const skipped = new Set(mergedPages.map(({ path }) => join(".", path, "index.html")));
+  const stubs = [...mergedPages.map(({ path }) => path), ...Object.keys(redirects)];
+  const skipped = new Set(stubs.map((path) => join(".", path, "index.html")));
   try {
     for (const path of pagesOfLanguage(outDir)) {
       if (skipped.has(path)) continue;

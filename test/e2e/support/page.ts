@@ -10,9 +10,9 @@ import { addInitScript } from "./init-script.ts";
 import { slowFrames } from "./slow-frames.ts";
 import { test as base } from "./warm-profile.ts";
 
-export const chapter = "/life-of-a-pod/probes/";
+export const chapter = "/probes/";
 /** Its labs are graded in one run. Opening one of `chapter` starts a grade of up to 1,000. */
-export const firstChapter = "/foundations/first-steps/";
+export const firstChapter = "/first-steps/";
 /** Opens a lab without its chapter, which saves over a second of CPU for each load and each axe run. */
 export const embedPath = "/embed/";
 /** For every test that calls `axe`, so that `--grep @axe` selects them. */

@@ -3,7 +3,7 @@ import useBaseUrl from "@docusaurus/useBaseUrl";
 import { useEffect } from "react";
 import { anchorOf } from "../../../runtime/protocol/card.ts";
 
-/** Follows a link to a heading, a lab or a question that has left this chapter, or this page of the manual. `onlyTo` allows one destination. */
+/** Follows a link to a lab or a question that has left this page. `onlyTo` allows one destination. */
 export function useForwarding(chapter: string, onlyTo?: string): void {
   const history = useHistory();
   const { search, hash } = useLocation();

@@ -4,7 +4,6 @@ import { basename, join } from "node:path";
 interface ManualPage {
   /** The document's id in Docusaurus, such as `guide/install`. */
   readonly id: string;
-  readonly path: string;
   readonly text: string;
 }
 
@@ -17,6 +16,6 @@ export function readManual(siteDir: string): readonly ManualPage[] {
     .map((file) => {
       const id = `guide/${basename(file, ".md")}`;
       const text = readFileSync(join(directory, file), "utf8");
-      return { id, path: /^slug: (\S+)$/m.exec(text)?.[1] ?? `/${id}/`, text };
+      return { id, text };
     });
 }
