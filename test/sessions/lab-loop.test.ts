@@ -201,3 +201,18 @@ test("a file that fails the second kind of test run is not said to have held", a
   await live.finish();
   expect([live.position().failure?.schedule, live.reaction().lead]).toEqual([1, undefined]);
 });
+
+test("Apply keeps the editor's text after a command has deleted its file", async () => {
+  const lab = labOf("pods/call-the-baker")!;
+  const live = openLiveLab(lab);
+  for (const text of ["half: [", lab.solution.files["bakery.yaml"]!]) {
+    live.sync.write("bakery.yaml", text);
+    live.loop.apply();
+    await live.finish();
+  }
+  live.type("rm bakery.yaml");
+  live.loop.apply();
+  await live.finish();
+  expect(live.work().files).toEqual(lab.solution.files);
+  live.close();
+});

@@ -58,7 +58,9 @@ export function rewind(state: LabState, line: number, note: string): void {
 /** `earlier` is the end of the timeline. */
 export function continueFrom(state: LabState, earlier: World): void {
   // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
-  const kept = state.lab.id.startsWith("incident/") ? {} : { ...deletionsIn(state.head), ...homeFilesOf(state.head) };
+  const kept = state.lab.id.startsWith("incident/")
+    ? {}
+    : { ...editsIn(state.head, earlier), ...homeFilesOf(state.head) };
   const earlierFiles = homeFilesOf(earlier);
   const changed = Object.entries(kept).filter(([path, text]) => (earlierFiles[path] ?? null) !== text);
   const files = Object.fromEntries(changed);
@@ -66,12 +68,18 @@ export function continueFrom(state: LabState, earlier: World): void {
   returnTo(state, withHomeFiles(earlier, state.lab.stage === undefined ? files : writesAfterRewind(state, earlier)));
 }
 
-/** The files that were ever deleted outside the terminal. A file that a command has deleted returns with a rewind. */
-function deletionsIn(world: World): Readonly<Record<string, null>> {
-  const paths = record(world).inputs.flatMap((input) =>
-    input.kind === "file" && input.text === null ? input.path : [],
+/**
+ * Each file's last change outside the terminal, if that is a deletion or comes after `earlier`. A file that a command has
+ * deleted returns with a rewind, and must not return with an older text than the editor's.
+ */
+function editsIn(world: World, earlier: World): Readonly<Record<string, string | null>> {
+  const { length } = record(earlier).inputs;
+  const edits = record(world).inputs.flatMap((input, index) =>
+    input.kind === "file" && (input.text === null || index >= length)
+      ? [[input.path.slice(HOME.length), input.text] as const]
+      : [],
   );
-  return Object.fromEntries(paths.map((path) => [path.slice(HOME.length), null]));
+  return Object.fromEntries(edits);
 }
 
 /** Makes a world the head, after the timeline has been cut there. */
