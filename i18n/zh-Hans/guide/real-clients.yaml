@@ -50,8 +50,8 @@ use-workbook-kubectl:
 
     操作重要的集群时，要用真正的 kubectl。`port-forward` 只配合 `workbook serve` 测试过；`proxy` 始终监听 `127.0.0.1`，也不提供静态文件。旧式的 `auth-provider` 配置中，只有 OIDC 的 `id-token` 会用到，而且不会刷新。
 grade-on-a-real-cluster:
-  source: tmkfex
-  linted: rsp5l4
+  source: tzw1na
+  linted: 47sf0k
   text: |-
     ## 在真实集群上评分
 
@@ -70,7 +70,7 @@ grade-on-a-real-cluster:
 
     - 把作业中的对象提交到这些命名空间之外，或者提交其中的集群级对象。
     - 运行作业中的容器。每个 Pod 都会加上调度门控，因此一直处于 `Pending` 状态。
-    - 绑定或制备卷。PersistentVolumeClaim 只做试运行。
+    - 绑定或制备卷。配额不允许创建 PersistentVolumeClaim。
     - 提交作业中的 Finalizer 或外部 IP。
 when-the-cluster-fails:
   source: xu4tok

@@ -45,6 +45,8 @@ const READY_PAUSE_MILLIS = 100;
 /** Bounds what a submission, and the controllers that act on it, can create. */
 const QUOTA = "workbook-grading";
 const HARD = {
+  // A claim could bind or provision a real volume.
+  persistentvolumeclaims: "0",
   "count/pods": "50",
   "count/serviceaccounts": "20",
   "services.loadbalancers": "0",
@@ -89,7 +91,7 @@ export class GradingNamespaces {
   }
 
   /** Creates the namespace that represents the lab's namespace `name`, and waits until its quota is enforced. */
-  async addNamespace(name: string, claimsMax: number): Promise<void> {
+  async addNamespace(name: string): Promise<void> {
     const realNamespace = name === "default" ? this.#stem : `${this.#stem}-${name}`.slice(0, 63).replace(/-+$/, "");
     const metadata = { name: realNamespace, labels: { "app.kubernetes.io/managed-by": MANAGER } };
     const body = { apiVersion: "v1", kind: "Namespace", metadata };
@@ -100,7 +102,7 @@ export class GradingNamespaces {
     // The name is random, so it can exist only because the response to an earlier attempt was lost.
     if (response.code >= 300 && response.code !== 409) throw new ClusterFailure(describe(response));
     this.#namespaces.set(name, realNamespace);
-    const spec = { hard: { ...HARD, persistentvolumeclaims: String(claimsMax) } };
+    const spec = { hard: HARD };
     const quota = { apiVersion: "v1", kind: "ResourceQuota", metadata: { name: QUOTA, namespace: name }, spec };
     await this.provide(quota);
     await this.#waitFor(
@@ -120,18 +122,15 @@ export class GradingNamespaces {
     const reference = referenceTo(object);
     const { plural, name, namespace = "default" } = reference;
     const realNamespace = this.#realNameOf(namespace);
-    // A stored claim could bind or provision a real volume.
-    const isClaim = plural === "persistentvolumeclaims";
     const harmless = withSchedulingGate(object);
     const response = await this.#send({
       method: "PATCH",
       path: this.#pathOf(reference),
-      query: { fieldManager: MANAGER, force: "true", ...(isClaim ? { dryRun: "All" } : {}) },
+      query: { fieldManager: MANAGER, force: "true" },
       headers: { "content-type": "application/apply-patch+yaml" },
       body: { ...harmless, metadata: { ...harmless.metadata, namespace: realNamespace } },
     });
     if (response.code >= 300) return this.#refusalIn(response, namespace);
-    if (isClaim) this.#dryRuns.set(keyOf(reference), response.body);
     if (plural !== "resourcequotas") return undefined;
     this.#quotas.add(name);
     await this.#waitFor(reference, isEnforced);

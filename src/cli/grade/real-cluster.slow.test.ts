@@ -122,6 +122,8 @@ test("untouched files fail there, and the report says what to do next", async ()
 
 test("what the server refuses is an answer that fails, in the server's words and the lab's own namespace", async () => {
   expect((await workbook("start", "first-steps/write-a-manifest", "nothing")).code).toBe(0);
+  const empty = "{ apiVersion: v1, kind: Pod, metadata: { name: cache, namespace: shop }, spec: {} }\n";
+  writeFileSync(join(home, "nothing/pod.yaml"), empty);
   const ran = await workbook("grade", "nothing", "--kubeconfig", "config");
   expect(ran).toMatchObject({ code: 1, out: expect.stringContaining("spec.containers: Required value") });
   expect((await workbook("start", "first-steps/write-a-manifest", "pod", "--solution")).code).toBe(0);
@@ -230,17 +232,6 @@ test("the quota refuses a load balancer even under the name that a check reads",
   writeFileSync(join(home, "balanced", file), JSON.stringify(service));
   const ran = await workbook("grade", "balanced", "--kubeconfig", "config");
   expect(ran).toMatchObject({ code: 1, out: expect.stringContaining("exceeded quota: workbook-grading") });
-});
-
-test("a claim is judged without being stored", async () => {
-  await workbook("start", "controllers-tour/binding-puzzle", "claim", "--solution");
-  let stored: unknown;
-  fault = ({ method }) => {
-    if (method === "DELETE") stored = objectsIn(paced.world, { plural: "persistentvolumeclaims" });
-    return false;
-  };
-  expect(await workbook("grade", "claim", "--kubeconfig", "config")).toMatchObject({ code: 0 });
-  expect(stored).toEqual([]);
 });
 
 function writeSecureConfig(path: string, cluster: object): void {

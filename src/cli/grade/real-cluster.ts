@@ -164,9 +164,7 @@ async function applyAll(
   const { lab, submission, folder } = submitted;
   const reads = apiChecks(lab).flatMap((check) => check.onApi?.reads ?? []);
   const readKeys = new Set(reads.map(keyOf));
-  const claims = new Set(reads.filter(({ plural }) => plural === "persistentvolumeclaims").map(keyOf));
-  for (const name of new Set(reads.map(({ namespace = "default" }) => namespace)))
-    await namespaces.addNamespace(name, claims.size);
+  for (const name of new Set(reads.map(({ namespace = "default" }) => namespace))) await namespaces.addNamespace(name);
   const providedFiles = lab.files.filter((file) => !file.isEditable && /\.ya?ml$/.test(file.path));
   for (const object of providedFiles.flatMap(({ path, text }) => objectsIn(path, text))) {
     if (readKeys.has(keyOf(referenceTo(object)))) await namespaces.provide(object);
