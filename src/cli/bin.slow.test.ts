@@ -70,7 +70,7 @@ test("a clone without its packages installs those of the command, and keeps npm'
 /** A submission in which nothing is answered. */
 function unanswered(folder: string): void {
   mkdirSync(join(home, folder), { recursive: true });
-  writeFileSync(join(home, folder, "workbook.yaml"), "lab: probes/four-mechanisms\n");
+  writeFileSync(join(home, folder, "workbook.yaml"), "lab: network-model/nine-proofs\n");
 }
 
 test("an answer that fails fails, whoever reads the report", () => {
@@ -94,9 +94,9 @@ test("the next command is named as the program was called", () => {
 test("a report finds its folder, or is refused before anything is graded", () => {
   unanswered("reported");
   expect(typed("workbook grade reported --output new/folder/report.txt && cat new/folder/report.txt").status).toBe(1);
-  expect(readFileSync(join(home, "new/folder/report.txt"), "utf8")).toContain("0 of 5 points");
+  expect(readFileSync(join(home, "new/folder/report.txt"), "utf8")).toContain("0 of 11 points");
   const both = typed("workbook grade reported --reporter pretty --reporter json=report.json; cat report.json");
-  expect(both.stdout).toMatch(/^○ probes[^]*"schema": "workbook.grade\/v1"/);
+  expect(both.stdout).toMatch(/^○ network-model[^]*"schema": "workbook.grade\/v1"/);
   const refused = typed("workbook grade reported --output reported");
   expect(refused).toMatchObject({
     status: 2,
@@ -105,7 +105,7 @@ test("a report finds its folder, or is refused before anything is graded", () =>
   });
   expect(typed("workbook grade reported --output /dev/full")).toMatchObject({
     status: 2,
-    stdout: expect.stringContaining("0 of 5 points"),
+    stdout: expect.stringContaining("0 of 11 points"),
     stderr: expect.stringContaining("no space left on device"),
   });
 });

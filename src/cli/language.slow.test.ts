@@ -95,9 +95,10 @@ test("an assignment has the same lock file and verdicts, whichever language writ
 
 test("the locale translates the reports for people, but not those for programs", async () => {
   await english(`start ${LAB} probes/quiz --assignment locale/ada`);
+  await english(`start ${LAB} probes/quiz --assignment locale-key`);
   writeFileSync(join(home, "locale/ada/probes/quiz/answers.yaml"), "unknown: 1\n");
   writeFileSync(join(home, "r.csv"), "directory,\nada,1\nben,2\n");
-  const grade = "grade locale --roster r.csv --locked locale/ada/workbook.lock.json --threads 1";
+  const grade = "grade locale --roster r.csv --locked locale-key/workbook.lock.json --threads 1";
   const names = ["csv", "json", "junit", "sarif", "github"];
   const files = names.map((name) => `--reporter ${name}=${name}`).join(" ");
   const { out, error } = await chinese(`${grade} --reporter pretty ${files}`);

@@ -57,10 +57,12 @@ test("the action grades once, for people, as annotations and as SARIF", () => {
     ...env,
   });
   expect(ended.status).toBe(1);
-  expect(ended.stdout).toMatch(/^::stop-commands::(\S+)\n✗ probes[^]*\n::\1::\n::error file=probes.*\n::notice .*\n$/);
+  expect(ended.stdout).toMatch(
+    /^::stop-commands::(\S+)\n✗ probes[^]*\n::\1::\n(?:::error file=probes.*\n)+::notice .*\n$/,
+  );
   expect(existsSync(join(home, "new/results.sarif"))).toBe(true);
   expect(readFileSync(join(home, "outputs"), "utf8")).toBe("points=0\nmax-points=10\npassed=false\n");
-  expect(readFileSync(join(home, "summary.md"), "utf8")).toContain(`| ${LAB} | 0 of 5 | failed: `);
+  expect(readFileSync(join(home, "summary.md"), "utf8")).toContain(`| ${LAB} | 0 of 10 | failed: `);
 });
 
 test("GitHub's workflow runs only GitHub's actions and the repository that the teacher names", () => {

@@ -190,7 +190,8 @@ describe("a recorded draw", () => {
     const lab = "probes/slow-starter";
     await workbook(`start ${lab} paper/ckad --assignment mixed/lovelace --seed-per-learner`);
     await shell(join(home, "mixed/lovelace"), `${idsIn("mixed/lovelace")[1]} --learner ada`);
-    const options = `--locked mixed/lovelace/workbook.lock.json --lab ${lab} --seeds 1 --reporter json`;
+    await workbook(`start ${lab} --assignment mixed-key --seed-per-learner`);
+    const options = `--locked mixed-key/workbook.lock.json --lab ${lab} --seeds 1 --reporter json`;
     expect((await workbook(`grade mixed --class ${options}`)).out).toContain(`--schedule-seed ${seedOfLearner("ada")}`);
   });
 });

@@ -89,7 +89,7 @@ test("no reference manifest has a slip", () => {
   expect(labs.flatMap(manifestsOf).flatMap((text) => findYamlSlip(text) ?? [])).toEqual([]);
 });
 
-test("nine in ten shifted lines that make a manifest of the core path invalid are named with their indentation", () => {
+test("nine in ten shifted lines that make a manifest of the core path invalid are named with their indentation", async () => {
   const core = readChapters(process.cwd()).flatMap(({ id, isCore }) => (isCore ? id.split("/").at(-1) : []));
   const manifests = labs.filter(({ id }) => [...core, "project"].includes(id.split("/")[0])).flatMap(manifestsOf);
   const shifts = [...new Set(manifests)].flatMap((text) =>
@@ -103,7 +103,7 @@ test("nine in ten shifted lines that make a manifest of the core path invalid ar
   const errorOf = (text) =>
     exec(writeFile(world, "/home/learner/a.yaml", text), "kubectl create --dry-run=server -f a.yaml").stderr;
   expect(errorOf(POD.replace("image", "images"))).toContain("unknown field");
-  const picks = fc.sample(fc.noBias(fc.nat(shifts.length - 1)), 300);
+  const picks = await fc.sample(fc.noBias(fc.nat(shifts.length - 1)), { numRuns: 300 });
   const results = picks.flatMap((pick) => {
     const { lines, index, by, indent } = shifts[pick];
     const text = lines.with(index, " ".repeat(indent + by) + lines[index].trimStart()).join("\n");

@@ -43,8 +43,11 @@ test("the example verifies", async () => {
   expect([code, out]).toEqual([0, expect.stringContaining("mistake      5 of 5")]);
 });
 
-test("the lock files of release 0.5.0 still pin its stages", () => {
-  expect(JSON.parse(read("solved-2/workbook.lock.json")).labs).toEqual({ "custom/cafe-hang": "5a5efc386bdef441" });
+test("the lock files of release 0.5.0 still pin its stages", async () => {
+  cpSync(join(home, "solved-2"), join(home, "pinned"), { recursive: true });
+  const lock = { schema: "workbook.lock/v1", labs: { "custom/cafe-hang": "5a5efc386bdef441" } };
+  writeFileSync(join(home, "pinned/workbook.lock.json"), JSON.stringify(lock));
+  expect(await typed("grade pinned --labs labs")).toMatchObject({ code: 0, error: "" });
 });
 
 test("a repository starts at the first stage, and its scorecard shows all stages", async () => {
