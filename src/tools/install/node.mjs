@@ -8,9 +8,10 @@ import { main, PlainError, root, run } from "../run.mjs";
 /** The root package.json cannot have a `type`, so Node.js would warn about every module below it. */
 export const NODE_FLAGS = ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON"];
 
-/** @returns {Record<string, string>} variables that put this Node.js first on PATH and enable its compile cache */
+/** @returns {Record<string, string>} variables that add the packages' programs and this Node.js to PATH, and enable the compile cache */
 export function nodeEnv() {
-  const directories = [dirname(process.execPath), join(root, "node_modules/.bin"), process.env["PATH"] ?? ""];
+  // Node.js may share its directory with other programs, which must not hide those that PATH chooses.
+  const directories = [join(root, "node_modules/.bin"), process.env["PATH"] ?? "", dirname(process.execPath)];
   const cache = process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "node-compile-cache");
   return { PATH: directories.join(delimiter), NODE_COMPILE_CACHE: cache };
 }
