@@ -39,6 +39,7 @@ jobs:
           - node src/tools/testing/git-install.mjs --npm 11
           - WORKBOOK_SITE=none node src/tools/testing/git-install.mjs --npm 12 --global
           - node test/labs/grade-bundled.ts
+          - node --max-old-space-size=512 test/fuzz/try-extremes.ts 1
           - sudo apt-get update && sudo apt-get install -y fonts-wqy-microhei && npm run pictures
     runs-on: ubuntu-latest
     timeout-minutes: 120

@@ -1,10 +1,10 @@
-// `node --max-old-space-size=MIB test/fuzz/try-extremes.ts SEED LAB…`: grades, reads and draws the labs' extreme answers, as the
-// page does. It prints each answer before it starts, so that the last line names the cause of an abort.
+// `node --max-old-space-size=MIB test/fuzz/try-extremes.ts SEED [LAB…]`: grades, reads and draws extreme answers as the page
+// does, by default to all levels and core labs. It prints each before it starts, so the last line names the cause of an abort.
 import { readFileSync, writeSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { fileURLToPath } from "node:url";
 import { runInNewContext } from "node:vm";
-import { isFinished, type Lab, prepare, type Prepared, reportOf, step, type Submission } from "@workbook/labs";
+import { isFinished, type Lab, labs, prepare, type Prepared, reportOf, step, type Submission } from "@workbook/labs";
 import { createElement } from "react";
 import { prerender } from "react-dom/static";
 import { transformSync } from "rolldown/utils";
@@ -12,6 +12,7 @@ import { loadComponent } from "../../src/pictures/drawings/load.ts";
 import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
+import { listCoreLabs } from "../labs/core-labs.ts";
 import { beginIn, requestFor } from "../labs/drawn-report.ts";
 import { loadLab } from "../labs/load.ts";
 import { extremeAnswers } from "./extreme-answers.ts";
@@ -32,8 +33,9 @@ registerHooks({
   },
 });
 
-const [seed, ...ids] = process.argv.slice(2);
-for (const id of ids) {
+const [seed, ...named] = process.argv.slice(2);
+const usual = new Set([...labs.filter(({ level }) => level !== undefined), ...listCoreLabs()].map(({ id }) => id));
+for (const id of named.length > 0 ? named : usual) {
   const { lab } = loadLab(id);
   let prepared: Prepared | undefined;
   for (const { name, submission } of extremeAnswers(lab, Number(seed))) {
@@ -42,6 +44,7 @@ for (const id of ids) {
       (error: Error) => `FAULT ${error.stack?.split("\n").slice(0, 6).join("")}`,
     );
     writeSync(1, `${result}\n`);
+    if (result.startsWith("FAULT")) process.exitCode = 1;
   }
 }
 
