@@ -30,9 +30,9 @@ test("every heading has its section and its question", () => {
   expect(() => makeEntrances(top, { pages, interview, words, sourceDir: top })).not.toThrow();
 });
 
-test("a section that has moved is followed, and a missing one is refused", () => {
+test("a section is linked, and a missing one is refused", () => {
   const link = (section: string): string => linkLesson({ section, lab: "cni/plug-it-in" }, pages, words).section.url;
-  expect(link("pod-creation#on-the-node")).toMatch(/\/kubelet\/#on-the-node$/);
+  expect(link("kubelet#on-the-node")).toMatch(/\/kubelet\/#on-the-node$/);
   expect(() => link("kubelet#typo")).toThrow("no section kubelet#typo");
   expect(() => link("typo#")).toThrow("no page");
 });

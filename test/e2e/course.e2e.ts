@@ -1,5 +1,5 @@
 // What makes the book a course: resuming, the contents, rules, hints, and links to what has moved.
-import { labs, quizzes } from "@workbook/labs";
+import { labs } from "@workbook/labs";
 import { readLevels } from "../../src/lab-files/level-files.ts";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";

@@ -14,7 +14,7 @@ import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { AUTHORITY_CERTIFICATE, boot, objectsIn, workers } from "@workbook/engine";
+import { AUTHORITY_CERTIFICATE, boot, workers } from "@workbook/engine";
 import { labOf, labs, simulatedOnlyIn } from "@workbook/labs";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook.ts";
