@@ -1,4 +1,4 @@
-// What a learner sees on opening a lab, whether it is offered or retired.
+// What a learner sees on opening a lab.
 import type { Locator } from "@playwright/test";
 import { labs } from "@workbook/labs";
 import { listMissingThings, type Screen } from "../labs/named-things.ts";
@@ -41,15 +41,16 @@ for (const [chapter, own] of Map.groupBy(labs, ({ id }) => id.split("/")[0]))
   });
 
 test("a button leads to the end of a long task", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 300 });
-  const bench = await openLab(page, embedPath, "network-model/nine-proofs");
-  const more = bench.locator(".lab-more > button");
+  await page.setViewportSize({ width: 1000, height: 540 });
+  const bench = await openLab(page, embedPath, "probes/slow-starter");
+  await bench.getByRole("button", { name: "Whole task" }).click();
+  const more = bench.locator(".lab-drawer + .lab-more > button");
   await expect(more).toBeVisible();
   await expect(async () => {
     await more.click();
     await expect(more).toBeHidden({ timeout: 1000 });
   }).toPass();
-  await expect(bench.getByRole("button", { name: "worker-2", exact: true })).toBeInViewport();
+  await expect(bench.locator(".lab-drawer p").last()).toBeInViewport();
 });
 
 test("a phone leads to the rest of a shortened label", async ({ page }) => {

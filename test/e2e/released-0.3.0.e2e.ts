@@ -90,7 +90,7 @@ test("incidents open from the tab's copies, and a paper is finished with its poi
   await page.getByRole("button", { name: "Finish" }).click();
   expect(await confirmQuestion(page)).toMatch(/\b16\b.*\b1\b/s);
   await expect(page.locator(".paper-score")).toContainText(/\b5%/);
-  await expect(page.getByText("Points: 5 of 88")).toBeVisible();
+  await expect(page.getByText("5 of 88 points")).toBeVisible();
 });
 
 test("all of it comes back from a new export", async ({ page }) => {

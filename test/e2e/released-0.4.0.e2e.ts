@@ -82,7 +82,7 @@ test("the incidents open, and a paper is finished with its points", async ({ pag
   await bench.getByRole("button", { name: "Save and close" }).click();
   await page.getByRole("button", { name: "Finish" }).click();
   expect(await confirmQuestion(page)).toMatch(/\b14\b.*\b1\b/s);
-  await expect(page.getByText(/Points: 5 of \d+/)).toBeVisible();
+  await expect(page.getByText("5 of 73 points")).toBeVisible();
 });
 
 test("a new export has the clusters of the incidents", async ({ page }) => {

@@ -63,9 +63,10 @@ const teachersTest = testWithLabs(join(import.meta.dirname, "../released", STORE
 teachersTest("a teacher's labs of 0.7.0 keep their steps and looks", async ({ page, baseURL }) => {
   const queue = await benchAt(page, `${baseURL}/embed/?lab=custom/queue`);
   await expect(queue.locator(".lab-steps button")).toHaveCount(3);
-  await expect(queue.locator(".lab-picture")).not.toContainText("1/1");
-  await type(queue, "kubectl get pods");
-  await expect(queue.locator(".lab-picture")).toContainText("1/1");
+  const look = queue.getByRole("button", { name: "Find out with kubectl get deployment queue" });
+  await expect(look).toBeVisible();
+  await type(queue, "kubectl get deployment queue");
+  await expect(look).toBeHidden();
   await type(queue, "kubectl scale deployment queue --replicas=2");
   await expect(captionOf(queue)).toContainText("The replica count is 2, not 3.");
   await type(queue, "kubectl scale deployment queue --replicas=3");

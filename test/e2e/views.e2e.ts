@@ -176,6 +176,7 @@ test("etcd: a crashed leader is replaced, a link is cut, a message is delayed an
   const first = (await leader.locator("strong").textContent()) ?? "";
   await leader.press("Enter");
   await expect(view.locator('.raft-member[data-tone="bad"]')).toContainText(`${first} crashed`);
+  await bench.getByRole("button", { name: "1×" }).click();
   await expect(bench.locator(".wb-clock")).toHaveAttribute("data-pace", "1");
   await setPace(bench, 20);
   await expect(leader).toHaveCount(1);
