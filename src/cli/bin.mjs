@@ -25,7 +25,6 @@ try {
 async function startFromSources() {
   const { bundled } = await import("./bundle.mjs");
   if (process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone) return;
-  await (
-    await import(await bundled("workbook"))
-  ).finished;
+  const { finished } = await import(await bundled("workbook"));
+  await finished;
 }
