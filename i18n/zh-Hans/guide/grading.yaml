@@ -7,8 +7,8 @@ meta.description:
   linted: w7ycxm
   text: '# 批改作业'
 collect-the-work:
-  source: 4go2s6
-  linted: 9ek46t
+  source: xmqq5l
+  linted: kk4jbl
   text: |-
     ## 收取作业
 
@@ -29,8 +29,8 @@ points-in-the-page:
 
     页面和命令遵循同一条规则：至少达成一个目标之后，遵守实验规则才能得分。预测题答对了照常得分，但它不算目标，实验[不答预测题也能完成](progress.md#points-and-your-best-work)。
 add-a-roster:
-  source: 6ktvb5
-  linted: 734kkr
+  source: v435rt
+  linted: 2thpt1
   text: |-
     ## 添加学员名单
 
@@ -44,8 +44,8 @@ add-a-roster:
 
     不在名单上的目录不参与评分，只在警告中列出。用 `--class` 代替名单时，每个目录都算一位学员。
 grade:
-  source: 6lvnnr
-  linted: 4ej2r7
+  source: lspccz
+  linted: d4hf7z
   text: |-
     ## 评分
 
@@ -108,8 +108,8 @@ import-into-canvas-or-moodle:
 
     两种格式都依据导入程序的源码编写，尚未在实际运行的 Canvas 或 Moodle 上测试。
 split-a-large-class:
-  source: uct24x
-  linted: duft5j
+  source: ywyjhr
+  linted: zcqw48
   text: |-
     ## 大班分片评分
 
