@@ -1,6 +1,6 @@
 // Installs what the lock file names and node_modules lacks, so that `workbook`, `npm start` and `npm test` work on a fresh clone.
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { main, PlainError, root, run } from "../run.mjs";
 import { exclusively } from "./exclusive.mjs";
 import { nodeEnv } from "./node.mjs";
@@ -40,7 +40,10 @@ async function install(audience) {
   // `npm ci` on a fresh clone; otherwise only the difference, without touching package.json or the lock file.
   const args = fresh ? ["ci"] : ["install", "--no-save"];
   const scope = SCOPES[includingInstalled(audience)];
-  const code = await run("npm", [...args, ...scope, ...NPM_FLAGS], nodeEnv(), output.fd);
+  // The npm beside this Node.js comes first, because PATH may lead to an older pair.
+  const env = nodeEnv();
+  env["PATH"] = [dirname(process.execPath), env["PATH"]].join(delimiter);
+  const code = await run("npm", [...args, ...scope, ...NPM_FLAGS], env, output.fd);
   if (code !== 0) throw new PlainError(`npm ${args[0]} failed with exit code ${code}: see its lines above.`);
   // npm also ignores an optional package whose download fails. This command may not need it, so it goes on.
   const leftOut = findMissing(audience);
