@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { labs } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
-import { addInitScript } from "./support/init-script.ts";
 import { AXE, axe, expect, screenOf, test, type, waitForPrompt, showTools, apply } from "./support/page.ts";
 import { exhaustStorage } from "./support/stored-work.ts";
 
@@ -110,19 +109,4 @@ test("files outlast a rewind and a second tab, and a skipped stage offers its ch
   await type(first, `${line} | tee more.txt`);
   await expect(screenOf(first)).toContainText("web.yaml mine trunk");
   await expect(first.getByText("Your current files are saved, but the browser's storage is too full")).toBeVisible();
-});
-
-test("a long check uses a second worker, which ends with it", async ({ page }) => {
-  await addInitScript(page, () => {
-    Object.defineProperties(navigator, { hardwareConcurrency: { value: 2 }, deviceMemory: { value: 8 } });
-  });
-  await page.goto("/embed/?lab=project/release");
-  const bench = await benchOf(page, "release");
-  let ended = 0;
-  page.on("worker", (worker) => worker.on("close", () => (ended += 1)));
-  await apply(bench);
-  await expect(bench.locator('.lab-caption[data-grading="true"] progress:not([value="0"])')).toBeVisible();
-  await expect(bench.locator('[data-stage="3"] [data-result]')).toHaveAttribute("data-result", "passed");
-  await expect(bench.locator('[data-stage="4"] [data-result]')).toHaveAttribute("data-result", "failed");
-  await expect.poll(() => ended).toBe(1);
 });

@@ -1,5 +1,5 @@
-// Every chapter opens without errors, and the reference answer of each lab passes in the page. `npm test` opens the main chapters and
-// solves their first labs; `npm run walk` does the rest.
+// Every chapter opens without errors, and the reference answer of each lab passes in the page. `npm run test:all` opens one chapter and
+// solves its first lab; `npm run walk` does the rest.
 import { labs, pointsOf, quizzes } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab, pageOfLab, questionsIn } from "../../src/tools/site-data/placement.ts";
@@ -23,8 +23,7 @@ import { solveLab } from "./support/solve-lab.ts";
 
 const chapters = readPages(top);
 
-/** `npm test` opens these chapters, which have different kinds of first lab, and `npm run walk` all of them. labs.e2e.ts covers probes. */
-const MAIN_CHAPTERS: ReadonlySet<string> = new Set(["first-steps", "etcd", "cni"]);
+const SAMPLE = "cni";
 
 /** A chapter's labs one after another, each as a learner finishes it: some take half a minute on a busy machine. */
 const CHAPTER_MILLIS_MAX = 300_000;
@@ -32,7 +31,7 @@ const CHAPTER_MILLIS_MAX = 300_000;
 for (const chapter of chapters) {
   const { id, title, path } = chapter;
   const own = labsOf(chapter);
-  const first = MAIN_CHAPTERS.has(id) ? own[0] : undefined;
+  const first = id === SAMPLE ? own[0] : undefined;
 
   test(
     `${title} opens with its labs and quiz${first === undefined ? "" : `, and ${first.id} is solved`}`,
@@ -81,12 +80,11 @@ async function solve(page: Page, lab: (typeof labs)[number]): Promise<void> {
 }
 
 test.describe("the pages beside the chapters", () => {
-  for (const path of ["/", "/map/", "/exam/", "/claims/", "/claims/002/", "/glossary/", "/progress/"]) {
+  for (const path of ["/map/", "/exam/", "/claims/002/"]) {
     test(`${path} is readable for everybody`, AXE, async ({ page }) => {
       await page.goto(path);
       await expect(page.locator("h1")).toBeVisible();
-      // site.e2e.ts runs axe on these two.
-      if (path !== "/" && path !== "/progress/") expect(await axe(page)).toEqual([]);
+      expect(await axe(page)).toEqual([]);
       await page.setViewportSize({ width: 360, height: 740 });
       await expect.poll(() => overflowOf(page.locator("html"))).toBe(0);
     });

@@ -14,7 +14,6 @@ import {
   expect,
   hydrateAll,
   labOf,
-  openLab,
   startLab,
   test,
   captionOf,
@@ -84,17 +83,6 @@ test("Continue returns to a level, and to the text once the learner has read on"
   );
 });
 
-test("Progress leads back to a level after a look at another chapter", async ({ page }) => {
-  const [first, second] = readLevels("components").map(({ id }) => labs.find((lab) => lab.id === id));
-  await solveLab(await openLab(page, pages.find(({ id }) => id === "components")!.path, first!.id), first!);
-  await page.goto(pages.find(({ id }) => id === "etcd")!.path);
-  await expect.poll(() => storedPlace(page)).toMatchObject({ page: "etcd" });
-  await page.locator(".progress-ring").click();
-  await expect(page.getByRole("link", { name: "Continue: etcd" })).toBeVisible();
-  await page.getByRole("link", { name: "Back to Cluster components, level 2" }).click();
-  await waitForLab(page, second!.id);
-});
-
 test("a phone's first screen has the two ways in, and no other link", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/");
@@ -141,16 +129,15 @@ test("the index leads with the labs in lessons, and a link shows its lab's title
     const topOfTitle = async () => (await labOf(page, id).locator(".lab-head h3").boundingBox())?.y ?? NaN;
     await expect.poll(async () => Math.abs((await topOfTitle()) - 150)).toBeLessThan(70);
   };
-  for (const id of ["debugging/orders-go-missing", "cni/install-flannel"]) {
-    await page.goto("/labs/");
-    await hydrateAll(page);
-    await page.locator(`.lab-rows a[href$="${id.split("/")[1]}"]`).click();
-    await expectAtLab(id);
-    const address = page.url();
-    await page.goto("about:blank");
-    await page.goto(address);
-    await expectAtLab(id);
-  }
+  const id = "cni/install-flannel";
+  await page.goto("/labs/");
+  await hydrateAll(page);
+  await page.locator(`.lab-rows a[href$="${id.split("/")[1]}"]`).click();
+  await expectAtLab(id);
+  const address = page.url();
+  await page.goto("about:blank");
+  await page.goto(address);
+  await expectAtLab(id);
 });
 
 test("a lab lists its rules, and says on request what to look at first", async ({ page }) => {

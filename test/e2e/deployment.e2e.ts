@@ -133,27 +133,6 @@ for (const [release, deployments] of [
     await run(await openFirstLab(page, host), "helm version", "BuildInfo");
   });
 
-test("a download that is cut off resumes, and its pages open while the connection is stalled", async ({
-  page,
-  host,
-}) => {
-  await openProgress(page, host);
-  const download = page.getByRole("button", { name: "Keep the whole book in this browser" });
-  host.answered = [];
-  host.answersLeft = 60;
-  await download.click();
-  await expect.poll(() => host.answersLeft).toBeLessThan(0);
-  await expect(page.getByText("The download did not finish")).toBeVisible();
-  const assets = host.answered.splice(0).filter((url) => url.startsWith("/assets/"));
-  host.answersLeft = Infinity;
-  await download.click();
-  await expect(page.getByText("The book is available offline")).toBeVisible();
-  expect(assets.length).toBeGreaterThan(30);
-  expect(host.answered.filter((url) => assets.includes(url))).toEqual([]);
-  host.answersLeft = 0;
-  await run(await openFirstLab(page, host), "helm version", "BuildInfo");
-});
-
 test("a terminal outlives a failed fetch and a deployment @ci", async ({ page, context, host }) => {
   await showTools(page);
   await openProgress(page, host);

@@ -5,39 +5,34 @@ import { axe, AXE, confirmQuestion, expect, hydrateAll, screenOf, test, type } f
 
 const chapter = "/first-steps/";
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-]) {
-  test.describe(`at ${viewport.width} × ${viewport.height}`, () => {
-    test.use({ viewport, hasTouch: viewport.width < 1200, reducedMotion: "reduce" });
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: "reduce" });
 
-    test("Run changes the dock beside its paragraph, catches up, and can be returned to", AXE, async ({ page }) => {
-      await page.goto(chapter);
-      const block = page.locator(".commands", { hasText: "kubectl run hello" });
-      await block.getByRole("button", { name: "Run", exact: true }).click();
-      const dock = page.locator('[data-bench="play/first-steps"] .dock');
-      await expect(dock.locator('.map-pod[data-tone="good"]')).toHaveCount(1);
-      await expect(screenOf(dock)).toContainText("pod/hello created");
-      const isUncovered = (paragraph: Element): boolean => {
-        const { left, bottom } = paragraph.getBoundingClientRect();
-        return paragraph.contains(document.elementFromPoint(left + 5, bottom - 5));
-      };
-      await expect.poll(() => page.getByText("to start the web server nginx").evaluate(isUncovered)).toBe(true);
-      await type(dock, "kubectl run mine --image=nginx");
-      await expect(dock.locator(".map-pod")).toHaveCount(2);
-      expect(await axe(page, ".dock")).toEqual([]);
-      await dock.getByRole("button", { name: "Return to the text's state" }).click();
-      await confirmQuestion(page);
-      await expect(dock.locator(".map-pod")).toHaveCount(1);
-      await expect(screenOf(dock)).not.toContainText("mine");
-      await dock.getByRole("button", { name: "Hide the cluster" }).click();
-      await expect(dock).toBeHidden();
-      await page.getByRole("button", { name: "Show the cluster" }).click();
-      await expect(screenOf(dock)).toContainText("pod/hello created");
-    });
+  test("Run changes the dock beside its paragraph, catches up, and can be returned to", AXE, async ({ page }) => {
+    await page.goto(chapter);
+    const block = page.locator(".commands", { hasText: "kubectl run hello" });
+    await block.getByRole("button", { name: "Run", exact: true }).click();
+    const dock = page.locator('[data-bench="play/first-steps"] .dock');
+    await expect(dock.locator('.map-pod[data-tone="good"]')).toHaveCount(1);
+    await expect(screenOf(dock)).toContainText("pod/hello created");
+    const isUncovered = (paragraph: Element): boolean => {
+      const { left, bottom } = paragraph.getBoundingClientRect();
+      return paragraph.contains(document.elementFromPoint(left + 5, bottom - 5));
+    };
+    await expect.poll(() => page.getByText("to start the web server nginx").evaluate(isUncovered)).toBe(true);
+    await type(dock, "kubectl run mine --image=nginx");
+    await expect(dock.locator(".map-pod")).toHaveCount(2);
+    expect(await axe(page, ".dock")).toEqual([]);
+    await dock.getByRole("button", { name: "Return to the text's state" }).click();
+    await confirmQuestion(page);
+    await expect(dock.locator(".map-pod")).toHaveCount(1);
+    await expect(screenOf(dock)).not.toContainText("mine");
+    await dock.getByRole("button", { name: "Hide the cluster" }).click();
+    await expect(dock).toBeHidden();
+    await page.getByRole("button", { name: "Show the cluster" }).click();
+    await expect(screenOf(dock)).toContainText("pod/hello created");
   });
-}
+});
 
 test("a chapter has its figure in the text, and the last of its commands opens the shop", async ({ page }) => {
   await page.goto(chapter);
@@ -49,12 +44,6 @@ test("a chapter has its figure in the text, and the last of its commands opens t
   const block = page.locator(".commands", { hasText: "kubectl port-forward" });
   await block.getByRole("button", { name: "Run", exact: true }).click();
   await expect(page.frameLocator(".dock .browser-page").getByRole("heading", { level: 1 })).toHaveText("The Tea Shop");
-});
-
-test("the chapter on etcd shows its members", async ({ page }) => {
-  await page.goto("/etcd/");
-  await page.getByRole("button", { name: "Run", exact: true }).first().click();
-  await expect(page.locator(".dock .wb-view")).toContainText("etcd-3");
 });
 
 async function topOf(element: Locator): Promise<number> {

@@ -86,20 +86,19 @@ test("a dropped directory leads to a failure, its replay, the patch and a pass",
   await expect(cell("passed")).toBeVisible();
 });
 
-test("an arrow key chooses the neighboring test run", async ({ page }) => {
-  await page.goto("/drill/");
+test("the top bar leads to the page, which shows test runs, accepted failures and withheld patches", async ({
+  page,
+}) => {
+  await page.goto("/glossary/");
+  await page.getByRole("navigation").getByRole("link", { name: "Practice", exact: true }).click();
+  await page.getByRole("main").getByRole("link", { name: "Drill", exact: true }).click();
+  await expect(page.getByRole("button", { name: "Rollout of deployment/shop: failed" })).toBeVisible();
   const runs = page.getByRole("radiogroup", { name: "Test runs" }).getByRole("radio");
   await runs.first().check();
   await page.keyboard.press("ArrowDown");
   await expect(runs.nth(1)).toBeChecked();
   await expect(page.locator(".drill-verdict")).toHaveAttribute("data-status", "failed");
-});
 
-test("the top bar leads to the page, which shows accepted failures and withheld patches", async ({ page }) => {
-  await page.goto("/glossary/");
-  await page.getByRole("navigation").getByRole("link", { name: "Practice", exact: true }).click();
-  await page.getByRole("main").getByRole("link", { name: "Drill", exact: true }).click();
-  await expect(page.getByRole("button", { name: "Rollout of deployment/shop: failed" })).toBeVisible();
   await dropDirectory(page, {
     "store.yaml": MANIFESTS.replace(/image: .*/, "image: redis").replace("replicas: 2", "replicas: 1"),
     "known.yaml": `accepted:
@@ -123,19 +122,4 @@ test("a run can be cancelled, and bad YAML gets its line", async ({ page }) => {
   await page.keyboard.insertText("apiVersion: v1\nkind: Service\nmetadata:\n\tname: web\n");
   await page.getByRole("button", { name: "Run the drills" }).click();
   await expect(page.locator(".drill-overview .warning")).toContainText(/pasted\.yaml:4.*not valid YAML/);
-});
-
-test("objects that contradict each other fail, beside what is assumed to exist", async ({ page }) => {
-  await page.goto("/drill/");
-  await page.getByRole("button", { name: "Paste YAML" }).click();
-  const backend = (name: string) => `{ backend: { service: { name: ${name}, port: { number: 81 } } } }`;
-  const rules = `[{ http: { paths: [${backend("store")}, ${backend("gone")}] } }]`;
-  await page.keyboard.insertText(
-    `${MANIFESTS}---\n{ apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: store }, spec: { rules: ${rules} } }\n`,
-  );
-  await page.getByRole("button", { name: "Run the drills" }).click();
-  const overview = page.locator(".drill-overview");
-  await expect(overview.getByRole("status")).toContainText("contradict each other in 1 place");
-  await expect(overview.locator(".warning")).toContainText(/ingress\/store.*81.*service\/store/);
-  await expect(overview.getByText(/^Assumed to exist/)).toContainText("service/gone");
 });

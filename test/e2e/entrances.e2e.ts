@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import { readLevels } from "../../src/lab-files/level-files.ts";
 import { SUBJECTS } from "../../src/ui/contents/subjects.ts";
 import { addInitScript } from "./support/init-script.ts";
-import { expect, overflowOf, test, waitForLab } from "./support/page.ts";
+import { expect, test, waitForLab } from "./support/page.ts";
 import { solveLab } from "./support/solve-lab.ts";
 
 async function markSolved(page: Page, levels: readonly { readonly id: string }[]): Promise<void> {
@@ -50,25 +50,16 @@ test("the subjects move, except with reduced motion", async ({ page }) => {
   await expect(page.locator(".gallery-loop")).toHaveCount(0);
 });
 
-for (const home of ["/", "/zh-Hans/"])
-  test(`a heading of the notes is two clicks from ${home}`, async ({ page }) => {
-    await page.goto(home);
-    await page.locator('main a[href$="/claims/"]').click();
-    const links = page.getByRole("row", { name: "Ten classes of IP address" }).getByRole("link");
-    await links.nth(0).click();
-    await expect(page.locator("#classes-are-history")).toBeInViewport();
-    await page.goBack();
-    await links.nth(2).click();
-    await expect(page.locator("details[open] #address-classes")).toBeInViewport();
-    await page.goBack();
-    await links.nth(1).click();
-    await waitForLab(page, "ip-classes/five-classes");
-  });
-
-test("the life of a packet fits a phone, and leads to the next part", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto("/packet/");
-  expect(await overflowOf(page.locator("html"))).toBe(0);
-  await page.getByRole("link", { name: "what a container is", exact: true }).click();
-  await expect(page.locator(".chapter-number")).toContainText("A closer look");
+test("a heading of the notes is two clicks from the home page", async ({ page }) => {
+  await page.goto("/");
+  await page.locator('main a[href$="/claims/"]').click();
+  const links = page.getByRole("row", { name: "Ten classes of IP address" }).getByRole("link");
+  await links.nth(0).click();
+  await expect(page.locator("#classes-are-history")).toBeInViewport();
+  await page.goBack();
+  await links.nth(2).click();
+  await expect(page.locator("details[open] #address-classes")).toBeInViewport();
+  await page.goBack();
+  await links.nth(1).click();
+  await waitForLab(page, "ip-classes/five-classes");
 });

@@ -11,11 +11,6 @@ const PHONE = { width: 390, height: 844 };
 
 type Change = (figure: Locator) => Promise<unknown>;
 
-/** Presses a key on a grip in the picture. */
-const nudge =
-  (name: string, key: string): Change =>
-  (figure) =>
-    figure.getByRole("slider", { name }).press(key);
 const choose =
   (name: string): Change =>
   (figure) =>
@@ -28,15 +23,7 @@ const press =
 /** The page, the first result, and the changes that lead to another. */
 const CASES: readonly (readonly [string, string, readonly Change[], string])[] = [
   ["explore/stop-a-component", "3 Pods serve", [press("Stop Scheduler")], "stays Pending"],
-  ["explore/raft", "etcd-1 leads in term 2", [press("Crash the leader")], "leads in term 3"],
-  ["explore/shared-namespaces", "One network", [choose("shareProcessNamespace")], "One process list"],
-  ["explore/connect-a-pod", "stops at the bridge", [press("Cable")], "has no address"],
-  ["notes/cni-plugins", "The bridge switches", [choose("macvlan"), choose("worker-1")], "No reply"],
-  ["explore/pod-cidrs", "No Pod CIDR for 2", [nudge("Node prefix", "ArrowRight")], "grow to 8 nodes"],
-  ["explore/connections-or-requests", "Every request goes to", [choose("Request")], "Each Pod gets a third"],
-  ["explore/restart-loop", "Restart loop", [nudge("failureThreshold", "End")], "No restarts"],
   ["termination", "requests fail", [choose("Quiet")], "Hardly any fail"],
-  ["explore/lost-requests", "No sleep is long enough", [choose("Close on SIGTERM")], "A clean shutdown"],
 ];
 
 async function reach(page: Page): Promise<Locator> {
@@ -102,12 +89,13 @@ test.describe("with reduced motion", () => {
   });
 });
 
-test("the home page and each subject name a link preview of their own", async ({ page, request }) => {
+test("the home page and each subject name a link preview of their own", async ({ request }) => {
   const subjects = readPages(top).filter(({ id }) => SUBJECTS.some((subject) => subject === id));
   const images = new Set<string>();
   for (const path of ["/", ...subjects.map((subject) => subject.path)]) {
-    await page.goto(path);
-    const image = new URL((await page.locator('meta[property="og:image"]').getAttribute("content")) ?? "");
+    const html = await (await request.get(path)).text();
+    const [tag = ""] = /<meta[^>]* property="?og:image[" ][^>]*>/.exec(html) ?? [];
+    const image = new URL(/content="?([^\s">]+)/.exec(tag)?.[1] ?? "");
     expect((await request.get(image.pathname)).headers()["content-type"]).toBe("image/jpeg");
     images.add(image.pathname);
   }

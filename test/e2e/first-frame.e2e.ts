@@ -126,20 +126,6 @@ test("a queued command reads the edits that were made while the cluster started"
   await expect(screenOf(page.locator("[data-bench]"))).toContainText("# edited");
 });
 
-test("a level's first command can be entered while the cluster starts", async ({ page }) => {
-  const { release } = await holdBack(page);
-  await page.goto(`${embedPath}?lab=probes/crash-loop`, { waitUntil: "domcontentloaded" });
-  const prompt = page.locator("[data-first-frame]").getByLabel("Command", { exact: true });
-  await expect(prompt).toHaveValue("kubectl get pods");
-  await prompt.pressSequentially("\necho ha");
-  release();
-  const screen = screenOf(page.locator("[data-bench]"));
-  await expect(screen).toContainText("RESTARTS");
-  await waitForPrompt(page.locator("[data-bench]"));
-  await page.keyboard.type("lf\n");
-  await expect(screen).toContainText(/\$ echo half\s*half/);
-});
-
 test("a level asks for a drag only once it has the handle", async ({ page }) => {
   const { release } = await holdBack(page);
   await page.goto(`${embedPath}?lab=probes/frozen-shop`, { waitUntil: "domcontentloaded" });

@@ -1,5 +1,5 @@
-// No text in a figure or a running lab overflows its box, overlaps other text or is smaller than 12 px, and no cluster is cut off. `npm test` checks one chapter's
-// figures and one lab in each language. `npm run walk -- geometry` checks all, or the chapters and labs that ONLY lists, and writes its findings to test-results/geometry.txt.
+// No text in a figure or a running lab overflows its box, overlaps other text or is smaller than 12 px, and no cluster is cut off. `npm run test:all` checks one chapter's
+// figures, the drill and one lab. `npm run walk -- geometry` checks all, or the chapters and labs that ONLY lists, and writes its findings to test-results/geometry.txt.
 // All labs share one page and one engine, and a stage's solved state is made by storing a passing result, so this does not
 // show that its solution passes. The editor and the terminal are not checked. Without a Chinese font, such as
 // fonts-wqy-microhei, it only warns.
@@ -193,24 +193,9 @@ for (const language of ["en", ...languages()])
     for (const chapter of pages.filter(({ id }) => only?.includes(id) ?? true))
       test(
         `the figures of ${chapter.id} are tidy`,
-        { tag: chapter.id === "kube-proxy" ? AXE.tag : [AXE.tag, "@walk"] },
+        { tag: chapter.id === "kube-proxy" && language === "en" ? AXE.tag : [AXE.tag, "@walk"] },
         ({ page }) => inspectFigures(page, language, chapter),
       );
-
-    test("the drill's page is tidy", async ({ page }) => {
-      await open(page, language, "/drill/");
-      await page.locator(".drill-picture").waitFor();
-      for (const size of [WIDE, PHONE]) {
-        await page.setViewportSize(size);
-        await inspect(page, "drill", () =>
-          geometryProblems(page.locator(".drill-source, .drill-summary, .drill-replays")),
-        );
-        expect(await overflowOf(page.locator("html"))).toBe(0);
-      }
-    });
-
-    test("one lab is tidy, opened and solved", ({ page }) =>
-      inspectLabs(page, language, [labOf("first-steps/fix-two-pods")!]));
 
     if (wanted.length > 0)
       test("the labs are tidy, opened and solved", { tag: "@walk" }, async ({ page }) => {
@@ -219,3 +204,16 @@ for (const language of ["en", ...languages()])
         await inspectLabs(page, language, wanted);
       });
   });
+
+test("the drill's page is tidy in Chinese", async ({ page }) => {
+  await open(page, "zh-Hans", "/drill/");
+  await page.locator(".drill-picture").waitFor();
+  for (const size of [WIDE, PHONE]) {
+    await page.setViewportSize(size);
+    await inspect(page, "drill", () => geometryProblems(page.locator(".drill-source, .drill-summary, .drill-replays")));
+    expect(await overflowOf(page.locator("html"))).toBe(0);
+  }
+});
+
+test("one lab is tidy in Chinese, opened and solved", ({ page }) =>
+  inspectLabs(page, "zh-Hans", [labOf("first-steps/fix-two-pods")!]));

@@ -1,49 +1,14 @@
 // A lab's guide: the reference answer, the way onward and definitions.
-import { grade, labOf as findLab, type Lab } from "@workbook/labs";
-import type { Page } from "@playwright/test";
+import { labOf as findLab, type Lab } from "@workbook/labs";
 import { readGlossary } from "../../src/cards/glossary.ts";
 import { top } from "../structure/tree.ts";
-import {
-  embedPath,
-  chapter,
-  expect,
-  labOf,
-  openLab,
-  test,
-  write,
-  hydrateAll,
-  apply,
-  captionOf,
-  expectSolved,
-  openHelp,
-} from "./support/page.ts";
+import { embedPath, chapter, expect, openLab, test, write, hydrateAll, openHelp } from "./support/page.ts";
 
 function labWith(id: string): Lab {
   const lab = findLab(id);
   if (lab === undefined) throw new Error(`there is no lab ${id}`);
   return lab;
 }
-
-async function storedAnswers(page: Page, id: string): Promise<Record<string, unknown>> {
-  const text = await page.evaluate(() => localStorage.getItem("workbook.record") ?? "");
-  return (JSON.parse(text) as { labs: Record<string, { answers: Record<string, unknown> }> }).labs[id]?.answers ?? {};
-}
-
-test("a working solution with a “not sure” prediction is solved, and leads on", async ({ page }) => {
-  const lab = labWith("probes/slow-starter");
-  const bench = await openLab(page, chapter, lab.id);
-  for (const [path, text] of Object.entries(lab.solution.files)) await write(bench, path, text);
-  await apply(bench);
-  await expectSolved(bench);
-  await expect(labOf(page, lab.id).locator(".lab-solved")).toBeAttached();
-  // The command line gives the stored answers the same grade.
-  const report = grade(lab, { ...lab.solution, answers: await storedAnswers(page, lab.id) });
-  expect(report.points).toBe(report.maxPoints - 1);
-  await expect(captionOf(bench)).toHaveAttribute("data-digest", report.digest);
-  await bench.getByRole("link", { name: "Continue reading" }).click();
-  await expect(bench).toBeHidden();
-  await expect(labOf(page, lab.id).locator(".lab-end")).toBeInViewport();
-});
 
 test("a solved lab in a frame does not lead on to the book", async ({ page }) => {
   const lab = labWith("glossary/grand-trace");

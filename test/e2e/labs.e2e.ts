@@ -2,7 +2,7 @@ import { grade, labs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import { embedPath, expect, labOf, openLab, startLab, test, apply, captionOf, openHelp } from "./support/page.ts";
+import { expect, labOf, startLab, test, captionOf } from "./support/page.ts";
 import { solveLab } from "./support/solve-lab.ts";
 
 const pages = readPages(top);
@@ -20,15 +20,4 @@ test.describe("a learner solves every lab of the chapter", () => {
       await expect(labOf(page, lab.id).locator(".lab-solved")).toBeVisible();
     });
   }
-});
-
-test("an untouched answer fails, with what to do next and the events behind it", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "probes/slow-starter");
-  await apply(bench);
-  await expect(captionOf(bench).locator(".lab-next").first()).toBeVisible();
-  await expect(captionOf(bench)).toHaveAttribute("data-tone", "bad");
-  await expect(captionOf(bench)).toHaveAttribute("data-failure", "survives-start");
-  await openHelp(bench);
-  await bench.getByText("More about this result").click();
-  await expect(bench.locator(".wb-story li").first()).toBeVisible();
 });

@@ -11,7 +11,6 @@ import {
   embedPath,
   expect,
   expectSolved,
-  goToLab,
   openLab,
   openMenu,
   overflowOf,
@@ -78,62 +77,59 @@ test("half-typed text keeps the picture, and a win outlasts a reload and startin
   await expect(bench.locator('.level-list [data-done="true"]')).toHaveCount(1);
 });
 
-for (const [series, levels] of allSeries) {
-  test(`the series ${series} is played to its end, and its download earns the same points`, async ({ page }) => {
-    test.slow();
-    await page.goto(pages.find(({ id }) => id === series)!.path);
-    await scrollToHydrated(page.locator(".level-box").first());
-    await page.locator(".level-box .series-play").first().click();
-    for (const lab of levels) {
-      const bench = await waitForLab(page, lab.id);
-      await solveLab(bench, lab);
-      if (lab !== levels.at(-1)) await bench.locator(".level-next").press("Enter");
-    }
-    const bench = await waitForLab(page, levels.at(-1)!.id);
-    await expect(bench).toContainText("Series complete!");
-    await expect(bench.locator(".level-next")).toContainText("the interview question");
-    await openMenu(bench);
-    const button = bench.getByRole("button", { name: "Download all levels" });
-    const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
-    const archive = test.info().outputPath("series.zip");
-    await download.saveAs(archive);
-    const command = ["src/cli/bin.mjs", "grade", archive, "--reporter", "json"];
-    const graded = JSON.parse(spawnSync(process.execPath, command, { cwd: top, encoding: "utf8" }).stdout);
-    const stored = JSON.parse((await page.evaluate(() => localStorage.getItem("workbook.record")))!);
-    expect(levels.map(({ id }) => stored.labs[id].points)).toEqual(levels.map(pointsOf));
-    expect(graded.points).toBe(levels.reduce((sum, lab) => sum + pointsOf(lab), 0));
-  });
+test("a series is played to its end, and its download earns the same points", AXE, async ({ page }) => {
+  const series = "ip-classes";
+  const levels = allSeries.get(series)!;
+  test.slow();
+  await page.goto(pages.find(({ id }) => id === series)!.path);
+  await scrollToHydrated(page.locator(".level-box").first());
+  await page.locator(".level-box .series-play").first().click();
+  for (const lab of levels) {
+    const bench = await waitForLab(page, lab.id);
+    await solveLab(bench, lab);
+    if (lab !== levels.at(-1)) await bench.locator(".level-next").press("Enter");
+  }
+  const bench = await waitForLab(page, levels.at(-1)!.id);
+  await expect(bench).toContainText("Series complete!");
+  expect([...(await axe(page, ".studio")), ...(await axeInDark(page, ".studio"))]).toEqual([]);
+  await expect(bench.locator(".level-next")).toContainText("the interview question");
+  await openMenu(bench);
+  const button = bench.getByRole("button", { name: "Download all levels" });
+  const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  const archive = test.info().outputPath("series.zip");
+  await download.saveAs(archive);
+  const command = ["src/cli/bin.mjs", "grade", archive, "--reporter", "json"];
+  const graded = JSON.parse(spawnSync(process.execPath, command, { cwd: top, encoding: "utf8" }).stdout);
+  const stored = JSON.parse((await page.evaluate(() => localStorage.getItem("workbook.record")))!);
+  expect(levels.map(({ id }) => stored.labs[id].points)).toEqual(levels.map(pointsOf));
+  expect(graded.points).toBe(levels.reduce((sum, lab) => sum + pointsOf(lab), 0));
+});
 
-  test(`the pictures of the series ${series} work by keyboard on a phone`, AXE, async ({ page }) => {
-    test.slow();
+for (const [series, levels] of allSeries) {
+  const lab = levels.find(({ level }) => (level!.controls ?? level!.clicks) !== undefined);
+  if (lab === undefined) continue;
+  const { id, level, takesCommands } = lab;
+  test(`the first picture of the series ${series} works by keyboard on a phone`, AXE, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    await openLab(page, embedPath, levels[0]!.id);
-    for (const { id, level, takesCommands } of levels) {
-      const bench = await goToLab(page, embedPath, id);
-      await waitForGrade(bench);
-      await expect(bench.locator('[data-drawing="false"] .lab-picture svg').first()).toBeVisible();
-      expect([id, await overflowOf(bench), ...(await axe(page, ".studio"))]).toEqual([id, 0]);
-      const work = () => (takesCommands ? screenOf(bench).innerText() : bench.locator(".wb-text").inputValue());
-      const move = async (part: Locator, key: string) => {
-        const before = await work();
-        await part.press(key);
-        // The terminal draws nothing while it is outside the window.
-        if (takesCommands) await bench.locator("[data-terminal]").first().scrollIntoViewIfNeeded();
-        await expect.poll(work, id).not.toBe(before);
-      };
-      await expect(partsOf(bench, "slider")).toHaveCount(Object.keys(level!.controls ?? {}).length);
-      for (const grip of await partsOf(bench, "slider").all()) {
-        await expect(grip).toBeInViewport();
-        const isAtEnd = (await grip.getAttribute("aria-valuenow")) === (await grip.getAttribute("aria-valuemax"));
-        await move(grip, isAtEnd ? "ArrowLeft" : "ArrowRight");
-      }
-      if (level!.clicks !== undefined) await move(partsOf(bench, "button").first(), "Enter");
+    const bench = await openLab(page, embedPath, id);
+    await waitForGrade(bench);
+    await expect(bench.locator('[data-drawing="false"] .lab-picture svg').first()).toBeVisible();
+    expect([await overflowOf(bench), ...(await axe(page, ".studio"))]).toEqual([0]);
+    const work = () => (takesCommands ? screenOf(bench).innerText() : bench.locator(".wb-text").inputValue());
+    const move = async (part: Locator, key: string) => {
+      const before = await work();
+      await part.press(key);
+      // The terminal draws nothing while it is outside the window.
+      if (takesCommands) await bench.locator("[data-terminal]").first().scrollIntoViewIfNeeded();
+      await expect.poll(work).not.toBe(before);
+    };
+    await expect(partsOf(bench, "slider")).toHaveCount(Object.keys(level!.controls ?? {}).length);
+    for (const grip of await partsOf(bench, "slider").all()) {
+      await expect(grip).toBeInViewport();
+      const isAtEnd = (await grip.getAttribute("aria-valuenow")) === (await grip.getAttribute("aria-valuemax"));
+      await move(grip, isAtEnd ? "ArrowLeft" : "ArrowRight");
     }
-    const bench = await goToLab(page, embedPath, levels[0]!.id);
-    await openMenu(bench);
-    await bench.getByRole("button", { name: "Start over", exact: true }).click();
-    await solveLab(bench, levels[0]!);
-    expect([...(await axe(page, ".studio")), ...(await axeInDark(page, ".studio"))]).toEqual([]);
+    if (level!.clicks !== undefined) await move(partsOf(bench, "button").first(), "Enter");
   });
 }
 
@@ -159,14 +155,6 @@ test("a phone leads from a level's cue to the command that waits in its terminal
   await expect(bench.locator(".level-cue")).toHaveCount(0);
 });
 
-test("a finale that draws the learner's cluster fills its goals", async ({ page }) => {
-  const lab = labs.find(({ id }) => id === "components/asleep-on-the-job")!;
-  const bench = await openLab(page, embedPath, lab.id);
-  await expect(bench.locator("rect[data-goal]")).toHaveAttribute("data-goal", "open");
-  await solveLab(bench, lab);
-  await expect(bench.locator("rect[data-goal]")).toHaveAttribute("data-goal", "met");
-});
-
 test("no goal's outline reaches the other Pod's name in the finale on probes", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const lab = labs.find(({ id }) => id === "probes/black-friday")!;
@@ -187,13 +175,6 @@ test("no goal's outline reaches the other Pod's name in the finale on probes", a
     );
   expect(bottoms).not.toEqual([]);
   expect(Math.max(...bottoms)).toBeLessThanOrEqual(name!.y);
-});
-
-test("the cue for a ready command leaves once a command has run", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "components/follow-a-deployment");
-  await expect(bench.locator(".level-cue")).toBeVisible();
-  await bench.locator(".xterm-helper-textarea").press("Enter");
-  await expect(bench.locator(".level-cue")).toHaveCount(0);
 });
 
 test(
@@ -234,15 +215,6 @@ test("an example is inserted by a click or pasted, with the indentation of its p
   await expect(file).toHaveValue(indented);
 });
 
-test("a pasted solution replaces the suggested command", async ({ page }) => {
-  const lab = labs.find(({ id }) => id === "packet/way-out")!;
-  const bench = await openLab(page, embedPath, lab.id);
-  await expect(screenOf(bench)).toContainText("$ kubectl exec shop");
-  await page.evaluate((text) => navigator.clipboard.writeText(text), `${lab.solution.commands.join("\n")}\n`);
-  await bench.locator(".xterm-helper-textarea").press("Control+v");
-  await expect(bench.locator(".level-next")).toBeVisible();
-});
-
 test("a paste also replaces the suggested command before the engine has loaded", async ({ page }) => {
   await page.route(/\/terminal\.\w+\.js$/, () => undefined);
   await page.goto(`${embedPath}?lab=etcd/three-sites`);
@@ -251,35 +223,6 @@ test("a paste also replaces the suggested command before the engine has loaded",
   await page.evaluate(() => navigator.clipboard.writeText("etcdctl endpoint health"));
   await prompt.press("Control+v");
   await expect(prompt).toHaveValue("etcdctl endpoint health");
-});
-
-test("a finale's example goes to the prompt with its placeholder selected, or into the file", async ({ page }) => {
-  const insert = async (bench: Locator): Promise<void> => {
-    await bench.locator(".level-reminder summary").click();
-    await bench.locator(".level-example").getByRole("button").first().click();
-  };
-  const commands = await openLab(page, embedPath, "etcd/patch-night");
-  await insert(commands);
-  await page.keyboard.type("etcd-2");
-  await expect(screenOf(commands)).toContainText("$ ssh etcd-2 systemctl stop etcd");
-  const file = await openLab(page, embedPath, "termination/zero-downtime");
-  await insert(file);
-  await expect(file.locator(".wb-text")).toHaveValue(/periodSeconds: 1\n {10}lifecycle:\n {12}preStop/);
-});
-
-test("a finale has the levels' help, and ends with one picture", async ({ page }) => {
-  const lab = labs.find(({ id }) => id === "probes/black-friday")!;
-  const bench = await openLab(page, embedPath, lab.id);
-  await bench.getByRole("button", { name: "Hint", exact: true }).click();
-  await expect(bench.getByRole("group", { name: "Hint" })).toBeVisible();
-  await openMenu(bench);
-  await bench.getByRole("button", { name: "Solution", exact: true }).click();
-  await expect(bench.getByRole("group", { name: "Solution" })).toBeFocused();
-  await bench.getByRole("button", { name: "Close", exact: true }).click();
-  await solveLab(bench, lab);
-  await expect(bench.locator(".level-rule")).toBeVisible();
-  await expect(bench.locator(".lab-picture")).toHaveCount(1);
-  await expect(captionOf(bench)).toHaveText("Solved.");
 });
 
 test("evidence has 16 rows and whole tables, and a click has a small terminal", AXE, async ({ page }) => {

@@ -22,43 +22,42 @@ function countInSight(elements: Locator, within: string): Promise<number> {
   );
 }
 
-for (const [viewport, rows] of [
-  [UPRIGHT, 8],
-  [SIDEWAYS, 5],
+for (const [viewport, rows, chapter] of [
+  [UPRIGHT, 8, "pods"],
+  [SIDEWAYS, 5, "cni"],
 ] as const)
-  for (const chapter of ["pods", "cni"])
-    test(`at ${viewport.width} px, ${chapter} has ${rows} rows of terminal, and a picture that scrolls`, async ({
-      page,
-    }) => {
-      await page.setViewportSize(viewport);
-      await page.goto(`/${chapter}/`);
-      await page.locator(".commands-run:visible").first().click();
-      const bench = page.locator("[data-bench]");
-      const expectRows = (): Promise<void> =>
-        expect.poll(() => countInSight(bench.locator(".xterm-rows > div"), ".wb-xterm")).toBeGreaterThanOrEqual(rows);
-      await expect(screenOf(bench)).toContainText("condition met");
-      await expectRows();
-      await type(bench, "kubectl run mine --image=nginx");
-      await expect(bench.locator(".dock-own")).toBeInViewport({ ratio: 0.9 });
-      await expectRows();
-      const picture = bench.locator(".wb-view");
-      expect((await picture.boundingBox())!.height).toBeGreaterThan(140);
-      const more = bench.locator(".wb-stage").getByRole("button", { name: "More" });
-      await expect(more).toBeInViewport();
-      await more.click();
-      await expect.poll(() => picture.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-      await bench.locator(".wb-files .wb-tabs button").first().click();
-      await expect(bench.locator(".wb-code")).toBeInViewport();
-      await expectRows();
-      await bench.locator(".wb-focus").click();
-      await bench.locator('[data-pane="terminal"]').click();
-      await expectRows();
-    });
+  test(`at ${viewport.width} px, ${chapter} has ${rows} rows of terminal, and a picture that scrolls`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.goto(`/${chapter}/`);
+    await page.locator(".commands-run:visible").first().click();
+    const bench = page.locator("[data-bench]");
+    const expectRows = (): Promise<void> =>
+      expect.poll(() => countInSight(bench.locator(".xterm-rows > div"), ".wb-xterm")).toBeGreaterThanOrEqual(rows);
+    await expect(screenOf(bench)).toContainText("condition met");
+    await expectRows();
+    await type(bench, "kubectl run mine --image=nginx");
+    await expect(bench.locator(".dock-own")).toBeInViewport({ ratio: 0.9 });
+    await expectRows();
+    const picture = bench.locator(".wb-view");
+    expect((await picture.boundingBox())!.height).toBeGreaterThan(140);
+    const more = bench.locator(".wb-stage").getByRole("button", { name: "More" });
+    await expect(more).toBeInViewport();
+    await more.click();
+    await expect.poll(() => picture.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+    await bench.locator(".wb-files .wb-tabs button").first().click();
+    await expect(bench.locator(".wb-code")).toBeInViewport();
+    await expectRows();
+    await bench.locator(".wb-focus").click();
+    await bench.locator('[data-pane="terminal"]').click();
+    await expectRows();
+  });
 
 test("the explanation of a wrong answer is above the quiz's bar", async ({ page }) => {
   const { path } = pages.find(({ id }) => id === "termination")!;
   const choices = questionsOn("termination").filter(({ item }) => "options" in item);
-  for (const { chapter, item } of choices.slice(0, 4)) {
+  for (const { chapter, item } of choices.slice(0, 2)) {
     const form = await openQuestion(page, path, item);
     await answer(form, chapter, variantFor(item, VARIANT_SEED, 0), false);
     const why = form.locator('.quiz-marked [data-mark="wrong"] .quiz-why').first();

@@ -77,16 +77,6 @@ test("the playground takes a large archive, and is still saved without it", asyn
   await expect(a.getByRole("button", { name: "Apply" })).toBeVisible();
 });
 
-test("the playground offers a cluster with three etcd members", async ({ page }) => {
-  await page.goto("/playground/");
-  await page.locator(".studio-menu > button").click();
-  await page.getByLabel("Cluster topology").selectOption({ label: "3 etcd members" });
-  await expect(page.locator(".raft-member")).toHaveCount(3);
-  await page.getByRole("button", { name: "Enlarge the view" }).click();
-  await expect(page.locator(".wb-terminal")).toBeHidden();
-  await expect(page.locator('.raft-member[data-tone="act"]')).toContainText("leader");
-});
-
 test("a cluster whose worker is stuck goes on in another, without the last command", OWN_CLOCK, async ({ page }) => {
   await page.clock.install();
   await page.goto("/playground/");

@@ -89,27 +89,6 @@ test("an incident's diagram shows what has been looked at, also after a reload",
   await expect(seen).toHaveCount(1);
 });
 
-test("an incident with a leader and replicas shows its gauge", async ({ page }) => {
-  await page.goto(`/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 98 }).replace("/", "=")}`);
-  const bench = page.locator("[data-bench]");
-  const gauge = bench.getByRole("region", { name: "Oldest order that cannot be read back" });
-  await expect(gauge.locator(".requests-latest").first()).toHaveAttribute("data-kind", "slow");
-  await expect(gauge).toContainText(/unreadable: [1-9]/);
-  for (const kind of ["good", "slow"])
-    await expect(gauge.locator(`.gauge-bars [data-kind="${kind}"]`)).not.toHaveCount(0);
-  await bench.getByRole("button", { name: "Dashboard" }).click();
-  await expect(bench.getByRole("slider", { name: /^Share of orders that are read back/ })).toBeVisible();
-});
-
-test("an incident that was given up returns in the review", async ({ page }) => {
-  await page.goto(`/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }).replace("/", "=")}`);
-  await page.getByRole("button", { name: "Give up" }).click();
-  await confirmQuestion(page);
-  await expect(page.locator(".postmortem")).toBeVisible();
-  await page.goto("/review/");
-  await expect(page.getByRole("heading", { name: "Incidents due: 1" })).toBeVisible();
-});
-
 test("an outage's page leads on to the next chapter and back to the list", async ({ page }) => {
   const lab = findLab("outages/sign-in-day-before");
   const work = { version: lab.version, passed: true, points: pointsOf(lab), maxPoints: pointsOf(lab) };

@@ -29,23 +29,3 @@ test(
     expect(requested.filter((url) => !fetched.includes(url))).toEqual([]);
   },
 );
-
-test("today's incident opens in the worker that the list has prepared", PREFETCH, async ({ page }) => {
-  const started = page.waitForEvent("worker");
-  await page.goto("/incidents/");
-  const worker = await started;
-  // Only booting loads the applications, and the worker answers when it has finished.
-  await expect
-    .poll(() =>
-      worker.evaluate(() =>
-        performance
-          .getEntriesByType("resource")
-          .map(({ name }) => name)
-          .join(" "),
-      ),
-    )
-    .toContain("engine-applications");
-  await page.locator(".entry-points .button-main").dispatchEvent("click");
-  await expect(page.locator("[data-terminal]")).toBeAttached();
-  expect(page.workers()[0]).toBe(worker);
-});

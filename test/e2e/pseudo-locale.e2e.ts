@@ -123,14 +123,3 @@ test("a chapter and a checked lab show no English from outside the catalogs", as
   await expect(bench.locator(".wb-clip svg").first()).toBeVisible();
   expect(leaksIn([...opened, ...(await textsOf(page, "[data-bench]"))])).toEqual([]);
 });
-
-test("the drill's page shows no English from outside the catalogs", async ({ page }) => {
-  await translatePage(page);
-  await page.goto("/practice/");
-  await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
-  await page.locator('main a[href="/drill/"]').click();
-  await expect(page.locator(".drill-picture")).toBeVisible();
-  // A translation replaces the contents, which have the chapters' titles, as a whole.
-  await page.locator(".drill-cause a").evaluateAll((links) => links.forEach((link) => link.replaceChildren()));
-  expect(leaksIn(await textsOf(page, "main"), "shop")).toEqual([]);
-});

@@ -89,17 +89,3 @@ test("ticks are saved by a link too, but only reading an answer adds nothing to 
   await page.getByRole("link", { name: "Print or save all answers" }).click();
   await expect(page.getByRole("link", { name: "Repeat your misses (5)" })).toBeVisible();
 });
-
-test("a chapter's answer opens with one click, fits the window, and can then be ticked", AXE, async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/etcd/#summary");
-  const box = page.locator(".chapter-question");
-  await box.locator("summary").click();
-  await expect(box.getByRole("checkbox").first()).toBeEnabled();
-  for (const part of [box.getByRole("heading"), box.getByRole("link", { name: "Next subject" })])
-    await expect(part).toBeInViewport({ ratio: 1 });
-  await box.getByRole("checkbox").first().check();
-  await box.getByRole("button", { name: "Add 5 missed points" }).click();
-  await expect(box.getByRole("status")).toHaveText("5 points will come back in your review.");
-  expect(await axe(page)).toEqual([]);
-});

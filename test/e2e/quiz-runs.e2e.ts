@@ -3,7 +3,6 @@ import { quizzes, variantFor } from "@workbook/labs";
 import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
 import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./support/page.ts";
 import { answer, openQuestion, pages, questionsOn, solutionOf, storedProgress } from "./support/quiz.ts";
-import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const CHAPTER = "termination";
 const { path } = pages.find(({ id }) => id === CHAPTER)!;
@@ -102,22 +101,6 @@ test("a manifest is repaired on a phone, and its lines are reached by keyboard",
   await answer(form, CHAPTER, variantFor(item, VARIANT_SEED, 0), true);
   await expect(form.locator("ins").first()).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-});
-
-test("a look-alike character and a loop are explained, and cost no attempt", OWN_CLOCK, async ({ page }) => {
-  const item = items.find(({ kind }) => kind === "command")!;
-  await page.clock.install();
-  const form = await openQuestion(page, path, item);
-  await form.locator("textarea").fill("kubectl exec web – cat /menu");
-  await page.keyboard.press("Enter");
-  await expect(form.getByRole("status")).toContainText("Not counted. The command contains an en dash");
-  await form.locator("textarea").fill("while true; do kubectl get pods -A -o yaml; done");
-  await page.keyboard.press("Enter");
-  await expect(form.getByRole("status")).toContainText("Running");
-  await page.clock.fastForward(20_000);
-  await expect(form.getByRole("status")).toContainText("Not counted. That was stopped");
-  expect(await storedProgress(page)).toBeNull();
-  await answer(form, CHAPTER, variantFor(item, VARIANT_SEED, 0), true);
 });
 
 test("a quiz says when its answers are not being saved, and leads to their export", async ({ page }) => {

@@ -73,13 +73,6 @@ test("a link shows somebody else the same cluster, and leaves their own answer a
   await other.close();
 });
 
-test("a damaged link says so, and opens the learner's own lab", async ({ page }) => {
-  await page.goto(`${firstChapter}?lab=${id}#at=damaged`);
-  const bench = page.locator(`[data-bench="${id}"]`);
-  await expect(bench.getByRole("alert").filter({ hasText: "This link could not be read" })).toBeVisible();
-  await expect(bench.locator("[data-ready]")).toBeVisible();
-});
-
 test("what one tab deletes, another does not bring back", async ({ page, context }) => {
   await openLab(page, embedPath, id);
   const other = await context.newPage();

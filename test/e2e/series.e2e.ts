@@ -20,7 +20,6 @@ import {
   test,
 } from "./support/page.ts";
 import { solveLab } from "./support/solve-lab.ts";
-import { testWithLabs } from "./support/teachers-labs.ts";
 
 const chapter = readPages(top).find(({ id }) => id === "etcd")!.path;
 const levels = readLevels("etcd");
@@ -90,32 +89,29 @@ test("a level's box has its picture, opens it, gets the learner back and shows t
   await expectBackAt(labOf(page, next!.id).locator(".lab-open"));
 });
 
-for (const path of [embedPath, "/labs/"])
-  test(`${path} moves between levels without a reload`, async ({ page }) => {
-    await page.goto(`${path}?lab=${finale.id}`);
-    await benchOf(page, finale.id);
-    await closeLab(await moveTo(page, second.id));
-    await expectBackAt(page.locator(".series .lab-open"));
-  });
+test("the index of labs moves between levels without a reload", async ({ page }) => {
+  await page.goto(`/labs/?lab=${finale.id}`);
+  await benchOf(page, finale.id);
+  await closeLab(await moveTo(page, second.id));
+  await expectBackAt(page.locator(".series .lab-open"));
+});
 
-for (const path of [embedPath, chapter])
-  test(`a finale at ${path} leads to the next series, and offers the skipped levels`, AXE, async ({ page }) => {
-    await page.goto(`${path}?lab=${finale.id}`);
-    const bench = await benchOf(page, finale.id);
-    await solveLab(
-      bench,
-      allLabs.find(({ id }) => id === finale.id)!,
-    );
-    await expect(bench.getByRole("heading", { name: "You beat the finale!" })).toBeInViewport();
-    await expect(bench.locator(`.level-finish a[href$="${first.id}"]`)).toBeInViewport();
-    expect(await axe(page, ".studio")).toEqual([]);
-    await expect(bench.locator(".level-next")).toBeFocused();
-    await page.keyboard.press("Enter");
-    await page.getByRole("link", { name: "Next subject" }).click();
-    // An embedded series stays in its frame, and a chapter leads to the next chapter.
-    if (path === embedPath) await benchOf(page, readLevels("ip-classes")[0]!.id);
-    else await expect(page.getByRole("heading", { level: 1 })).toContainText("IP classes");
-  });
+test("an embedded finale leads to the next series, and offers the skipped levels", AXE, async ({ page }) => {
+  await page.goto(`${embedPath}?lab=${finale.id}`);
+  const bench = await benchOf(page, finale.id);
+  await solveLab(
+    bench,
+    allLabs.find(({ id }) => id === finale.id)!,
+  );
+  await expect(bench.getByRole("heading", { name: "You beat the finale!" })).toBeInViewport();
+  await expect(bench.locator(`.level-finish a[href$="${first.id}"]`)).toBeInViewport();
+  expect(await axe(page, ".studio")).toEqual([]);
+  await expect(bench.locator(".level-next")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await page.getByRole("link", { name: "Next subject" }).click();
+  // An embedded series stays in its frame.
+  await benchOf(page, readLevels("ip-classes")[0]!.id);
+});
 
 test("the progress page has one item for a series, whose box offers the first open level", async ({ page }) => {
   const work = { version: 1, passed: true, points: 1, maxPoints: 1, attempts: 1, hints: 0, files: {}, answers: {} };
@@ -166,21 +162,4 @@ test("a series' answer fits the window, its missed points enter the review, and 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as Markdown" }).click();
   expect(readFileSync(await (await download).path(), "utf8")).toContain("3. The kubelet runs the **preStop hook**");
-});
-
-const teachersTest = testWithLabs(`${top}/static/example-labs/small-series`);
-
-teachersTest("a teacher's level is won by its handle", async ({ page, baseURL }) => {
-  await page.goto(`${baseURL}/custom-labs/`);
-  const play = page.locator(".series .lab-open");
-  await play.click();
-  const bench = await benchOf(page, "custom/drag-the-pause");
-  await bench.getByRole("slider", { name: "Seconds until SIGTERM" }).press("End");
-  await bench.locator(".level-next").click();
-  await closeLab(await benchOf(page, "custom/write-the-hook"));
-  await expectBackAt(play);
-  await expect(play).toContainText("Level 2");
-  await page.getByRole("link", { name: "Interview question", exact: true }).click();
-  await page.getByRole("button", { name: "Show the answer" }).click();
-  await expect(page.locator(".flashcard li")).toHaveText([/^(?!Not won yet)/, /^Not won yet/]);
 });

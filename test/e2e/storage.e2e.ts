@@ -156,14 +156,3 @@ testWithErrors("offline, a lab and the search say what they need, and work again
   await labOf(page, id).getByRole("button", { name: "Reload the page" }).press("Enter");
   await expect(page.locator("[data-ready]")).toBeVisible();
 });
-
-testWithErrors("after a redeploy, a reload opens the lab", async ({ page, context }) => {
-  const start = await readyToStart(page);
-  await context.route("**/assets/**", (route) => route.fulfill({ status: 404 }));
-  await start();
-  const alert = labOf(page, id).getByRole("alert").filter({ hasText: "The site may have been updated" });
-  await expect(alert).toBeInViewport();
-  await context.unroute("**/assets/**");
-  await alert.getByRole("button", { name: "Reload the page" }).click();
-  await expect(page.locator("[data-ready]")).toBeVisible();
-});

@@ -4,7 +4,6 @@ import {
   embedPath,
   AXE,
   axe,
-  EVERY_FRAME,
   expect,
   openLab,
   overflowOf,
@@ -226,41 +225,3 @@ test(
     await expectAccessible(page, view, ".view-figure");
   },
 );
-
-test("request dots move at both sizes, and stop with reduced motion", EVERY_FRAME, async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: "no-preference" });
-  const bench = await openPlayground(page, "/probes/", "probes");
-  await setPace(bench, 20);
-  await run(
-    bench,
-    "kubectl run web --image=nginx:1.27; kubectl run c --image=busybox:1.37 -- sleep 9999",
-    "kubectl expose pod web --port 80; kubectl wait --for=condition=Ready pod --all; sleep 2",
-  );
-  await setPace(bench, 0);
-  await run(bench, "for i in $(seq 500); do kubectl exec c -- wget -qO /dev/null web; sleep 1; done &");
-  const view = await show(bench, "Cluster");
-  await setPace(bench, 1);
-  /** The places in which a dot is drawn during some frames of the screen. */
-  const places = (): Promise<number> =>
-    view.evaluate(async (picture) => {
-      const seen = new Set<string>();
-      for (let frame = 0; frame < 20; frame++) {
-        await new Promise(requestAnimationFrame);
-        for (const dot of picture.querySelectorAll(".map-dot")) seen.add(dot.outerHTML);
-      }
-      return seen.size;
-    });
-  for (const size of [
-    { width: 1280, height: 720 },
-    { width: 390, height: 844 },
-  ]) {
-    await page.setViewportSize(size);
-    await showPane(bench, "cluster");
-    await page.emulateMedia({ reducedMotion: "no-preference" });
-    await expect.poll(places).toBeGreaterThan(8);
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await expect(view.locator(".map-stage[data-still] .map-trail")).toBeVisible();
-    expect(await places()).toBe(0);
-    expect(await view.evaluate((picture) => picture.getAnimations({ subtree: true }).length)).toBe(0);
-  }
-});

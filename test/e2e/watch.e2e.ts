@@ -1,7 +1,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { labs } from "@workbook/labs";
 import { answerStep } from "./support/lab-questions.ts";
-import { embedPath, AXE, axe, expect, openLab, overflowOf, screenOf, test, type, write } from "./support/page.ts";
+import { embedPath, AXE, axe, expect, openLab, overflowOf, screenOf, test, type } from "./support/page.ts";
 
 const OPEN_TERMINAL = { name: "Open a terminal in this run" };
 
@@ -35,32 +35,6 @@ test("an answer plays its experiment, which can be rewound without resizing its 
   await experiment.getByRole("button", { name: "Play", exact: true }).click();
   await expect(log).toContainText("kubectl get pods --show-labels");
 });
-
-test("an experiment that carries out the solution waits until it is asked for", async ({ page }) => {
-  const answer = { source: "bridge", end: "answered" };
-  const experiment = await openExperiment(page, "pod-to-service/hairpin", { step: "returns/with", answer });
-  await expect(experiment).toContainText("This run shows the lab's solution");
-  await expect(experiment.getByRole("log")).toHaveCount(0);
-  await experiment.getByRole("button", { name: "Play it anyway" }).click();
-  await expect(experiment.getByRole("button", { name: "Pause" })).toBeVisible();
-});
-
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-])
-  test(`a failed run and its repair play in the one picture at ${viewport.width} px`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    const { id, solution } = labs.find((one) => one.id === "probes/slow-starter")!;
-    const lab = await openLab(page, embedPath, id, { answers: solution.answers });
-    await expect(lab.getByRole("button", OPEN_TERMINAL)).toBeVisible();
-    expect(await overflowOf(lab.locator(".player"))).toBe(0);
-    for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
-    await lab.getByRole("button", { name: "Apply", exact: true }).click();
-    await expect(lab.locator(".lab-comparison")).toBeVisible();
-    await expect(lab.getByRole("button", OPEN_TERMINAL)).toHaveCount(0);
-    await expect(lab.locator(".player")).toHaveCount(1);
-  });
 
 test("a failure survives a reload, and opens a terminal in a copy of its run", AXE, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

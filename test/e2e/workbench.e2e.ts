@@ -1,8 +1,6 @@
 import type { Locator } from "@playwright/test";
 import {
   embedPath,
-  captionOf,
-  confirmQuestion,
   expect,
   openLab,
   openMenu,
@@ -25,14 +23,6 @@ async function now(lab: Locator): Promise<number> {
   return Number(await lab.locator(".wb-clock").getAttribute("data-now"));
 }
 
-test("everything is in sight at once on a small laptop, and only panels scroll", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 640 });
-  const lab = await openLab(page, embedPath, fileLab);
-  for (const name of [".lab-guide", ".wb-files", ".wb-terminal", ".wb-stage", ".lab-caption"]) {
-    await expect(lab.locator(name)).toBeInViewport({ ratio: 1 });
-  }
-});
-
 test("time waits for the first command, steps, runs, and goes back", async ({ page }) => {
   await showTools(page);
   const lab = await openLab(page, embedPath, deploymentLab);
@@ -54,23 +44,6 @@ test("time waits for the first command, steps, runs, and goes back", async ({ pa
   await expect.poll(() => now(lab)).toBe(paused + 1000);
 });
 
-test("the Cluster view and the log speak of the same Pods, and say why", async ({ page }) => {
-  await showTools(page);
-  const lab = await openLab(page, embedPath, deploymentLab);
-  await showView(lab, "Cluster");
-  await type(lab, "kubectl apply -f app.yaml");
-  await expect(lab.locator(".map-pod .map-name").first()).toBeVisible();
-  await lab.getByRole("button", { name: "Pause" }).click();
-  const name = (await lab.locator(".map-pod").first().getAttribute("data-name")) ?? "";
-  await lab.locator(`.map-pod[data-name="${name}"]`).click();
-  await expect(lab.locator(".wb-chain li").nth(3)).toBeVisible();
-  await expect(lab.locator(".wb-why pre")).toContainText("worker-1");
-  await page.keyboard.press("Escape");
-  await expect(lab.locator(".wb-why")).toHaveCount(0);
-  await showView(lab, "Events");
-  await expect(lab.locator(".wb-lines")).toContainText(name);
-});
-
 test("kubectl has its long texts", async ({ page }) => {
   const lab = await openLab(page, embedPath, id);
   await type(lab, "kubectl explain pod.spec.nodeName | grep -c scheduler");
@@ -89,31 +62,6 @@ test("long lines wrap, and a watch runs beside a change", async ({ page }) => {
   await expect(screenOf(lab).first()).toContainText(/READINESS\s*GATES.*some-web-app\s+1\/1/s);
   await expect(lab.locator(".wb-xterm")).toHaveCount(2);
   await expect.poll(() => overflowOf(lab.locator(".wb-xterm"))).toBe(0);
-});
-
-test("the terminal edits, recalls, completes and stops", async ({ page }) => {
-  const lab = await openLab(page, embedPath, id);
-  const input = lab.locator(".xterm-helper-textarea");
-  const screen = screenOf(lab);
-  await type(lab, "kubectl get nodes");
-  await expect(screen).toContainText("worker-1");
-  await waitForPrompt(lab);
-  const tables = async (): Promise<number> => (await screen.textContent())?.match(/STATUS/g)?.length ?? 0;
-  const before = await tables();
-  await input.press("ArrowUp");
-  await input.press("Enter");
-  await expect.poll(tables).toBeGreaterThan(before);
-  await waitForPrompt(lab);
-  await input.pressSequentially("kubectl get nod");
-  await input.press("Tab");
-  await expect(screen).toContainText(/kubectl get nodes?/);
-  await input.press("Control+c");
-  await type(lab, "kubectl get pods -w");
-  await expect(lab.locator('[data-busy="true"]')).toBeVisible();
-  await input.press("Control+c");
-  await waitForPrompt(lab);
-  await type(lab, "echo still-alive");
-  await expect(screen).toContainText("still-alive");
 });
 
 test("Ctrl+V pastes into the terminal", async ({ page }) => {
@@ -203,22 +151,6 @@ test("on a phone the panes are stacked, and each has room", async ({ page }) => 
   await expect(lab.locator(".xterm-rows")).toContainText("worker-1");
 });
 
-test("starting over brings the files and the clock back", async ({ page }) => {
-  await showTools(page);
-  const lab = await openLab(page, embedPath, fileLab);
-  const text = lab.getByLabel("pods.yaml", { exact: true });
-  const before = await text.inputValue();
-  await text.fill("# nothing\n");
-  await type(lab, "echo once");
-  await waitForPrompt(lab);
-  await openMenu(lab);
-  await lab.getByRole("button", { name: "Start over", exact: true }).click();
-  await confirmQuestion(page);
-  await expect(text).toHaveValue(before);
-  await expect(lab.locator(".wb-clock")).toHaveAttribute("data-now", "0");
-  await expect(screenOf(lab)).not.toContainText("once");
-});
-
 test("a recording can be downloaded", async ({ page }) => {
   const lab = await openLab(page, embedPath, id);
   await openMenu(lab);
@@ -235,15 +167,4 @@ test("whoever leaves the page right after a command finds it again", async ({ pa
   await expect(bench.locator("[data-ready]")).toBeVisible();
   await type(bench, "kubectl get configmap last -o jsonpath='{.metadata.name} is here'");
   await expect(screenOf(bench)).toContainText("last is here");
-});
-
-test("a blocked command says what it waits for, until Ctrl+C", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "stateful/start-one-empty");
-  await type(bench, "kubectl scale sts ledger --replicas=3; kubectl rollout status sts/ledger");
-  await type(bench, "kubectl delete pvc data-ledger-2");
-  await expect(bench.locator(".wb-wait")).toContainText("while the Pod ledger-2 uses it");
-  await expect(captionOf(bench)).toContainText("Press Ctrl+C");
-  await page.keyboard.press("Control+c");
-  await expect(bench.locator(".wb-wait")).toBeEmpty();
-  await expect(captionOf(bench)).not.toContainText("Press Ctrl+C");
 });

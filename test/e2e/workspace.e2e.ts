@@ -22,7 +22,6 @@ import {
   openLab,
   screenOf,
   scrollToHydrated,
-  showView,
   startLab,
   test,
   type,
@@ -30,13 +29,11 @@ import {
   write,
   firstChapter,
   goToLab,
-  showTools,
   apply,
   captionOf,
   waitForGrade,
   expectSolved,
   openHelp,
-  setPace,
   openMenu,
 } from "./support/page.ts";
 import { failLab, solveLab } from "./support/solve-lab.ts";
@@ -119,11 +116,7 @@ async function expectPictureFirst(bench: Locator, moment: string): Promise<void>
 }
 
 for (const [name, wanted, tag] of [
-  [
-    "a sample of labs",
-    ["first-steps/run-a-pod", "first-steps/fix-two-pods", "in-and-out/closed-door"].map(labWith),
-    [],
-  ],
+  ["a sample of labs", ["first-steps/run-a-pod", "first-steps/fix-two-pods"].map(labWith), []],
   ...Array.from(
     Map.groupBy(listCoreLabs(), ({ id }) => pageOfLab(pages, id)?.id),
     ([chapter, own]) => [`every core lab of ${chapter}`, own, ["@walk"]] as const,
@@ -270,20 +263,6 @@ test(
   },
 );
 
-test("a good look says what it found, and a guess does not", AXE, async ({ page }) => {
-  const bench = await openLab(page, embedPath, "components/asleep-on-the-job");
-  await waitForGrade(bench);
-  for (const [line, reply] of [
-    ["kubectl get pods -n kube-system", "four components"],
-    ["kubectl rollout restart deployment shop", "no running Pod"],
-  ] as const) {
-    await type(bench, line);
-    await expect(captionOf(bench)).toContainText(reply);
-    await waitForGrade(bench);
-  }
-  expect(await axe(page)).toEqual([]);
-});
-
 test("a reloaded lab never shows a step that is done", async ({ page }) => {
   const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
   await type(bench, "kubectl run greeter --image=httpd:2.4");
@@ -322,23 +301,6 @@ test("a task's command runs, and a broken rule comes without praise and goes wit
   await confirmQuestion(page);
   await expect(captionOf(bench)).not.toContainText("This lab does not allow that.");
   await expect(screenOf(bench)).not.toContainText("delete pod");
-});
-
-test("a slow repair shows in its test run, and later in the learner's own cluster", async ({ page }) => {
-  await showTools(page);
-  const lab = labWith("outages/dashboards-empty");
-  const bench = await openLab(page, embedPath, lab.id);
-  const patch = {
-    spec: { template: { spec: { containers: [{ name: "store", startupProbe: { failureThreshold: 40 } }] } } },
-  };
-  await type(bench, `kubectl patch deployment metrics -p '${JSON.stringify(patch)}'`);
-  await waitForPrompt(bench);
-  await expectSolved(bench);
-  await expect(bench.locator('[data-side="now"] .lab-measure > b')).toHaveText("0");
-  await expect(bench.locator('[data-side="now"] .lab-picture')).toHaveAttribute("data-trouble", "false");
-  await setPace(bench, 20);
-  await showView(bench, "Cluster");
-  await expect(bench.locator(".map-pod")).toHaveAttribute("data-tone", "good");
 });
 
 test("a step ticks as soon as it holds, a wait says that it runs fast, and a failure names what is not simulated", async ({

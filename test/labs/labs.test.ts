@@ -20,10 +20,15 @@ import { parseDocument } from "yaml";
 import { simulatedOnlyReason } from "../../labs/model/simulated-only.ts";
 import { top } from "../structure/tree.ts";
 import { labIds } from "./load.ts";
+import { listMissingThings } from "./named-things.ts";
 import { readRecorded } from "./verdicts.ts";
 
 test("every lab has a directory with recorded verdicts (npm run verdicts -- LAB)", () => {
   expect(labIds().filter((id) => readRecorded(id) !== undefined)).toEqual(labs.map(({ id }) => id).toSorted());
+});
+
+test("no lab's text names a file that the lab lacks, or a table or figure of its chapter", () => {
+  expect(labs.flatMap((lab) => listMissingThings(lab).map((thing) => `${lab.id}: ${thing}`))).toEqual([]);
 });
 
 test("a real cluster can grade some labs", () => {

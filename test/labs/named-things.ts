@@ -22,16 +22,17 @@ const ELSEWHERE = new Set(["Enter", "Tab", "Undo", "Run", "Continue"]);
 const ON_EVERY_NODE = ["10-containerd-net.conflist", "grub.cfg"];
 const WAY_TO_TOOLS = /cluster's tools|⋯/;
 
-export function listMissingThings(lab: Lab, { controls, hasTable }: Screen): readonly string[] {
+/** Without a screen, every control and table counts as present. */
+export function listMissingThings(lab: Lab, screen?: Screen): readonly string[] {
   const { task, steps, predictions, messages, hints, facts } = words.labs[lab.id]!;
   const texts = listStrings([task, steps, predictions, messages, hints, facts]);
   const known = JSON.stringify([lab.files, lab.setUp, lab.solution, lab.handIn, lab.cluster, ON_EVERY_NODE]);
   const isThere = (control: string): boolean =>
-    ELSEWHERE.has(control) || controls.some((label) => label.startsWith(control));
+    screen === undefined || ELSEWHERE.has(control) || screen.controls.some((label) => label.startsWith(control));
   const missing = texts.flatMap((text) => [
     ...CONTROLS.flatMap((pattern) => find(text, pattern)).filter((name) => !isThere(name) && !WAY_TO_TOOLS.test(text)),
     ...find(text, FILE).filter((name) => !known.includes(name) && !isCreatedIn(texts, name)),
-    ...(hasTable ? [] : find(text, TABLE)),
+    ...(screen?.hasTable === false ? find(text, TABLE) : []),
     ...find(text, PART_OF_CHAPTER),
   ]);
   return [...new Set(missing)];

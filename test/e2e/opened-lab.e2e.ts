@@ -1,6 +1,6 @@
 // What a learner sees on opening a lab.
 import type { Locator } from "@playwright/test";
-import { labs } from "@workbook/labs";
+import { labOf } from "@workbook/labs";
 import { listMissingThings, type Screen } from "../labs/named-things.ts";
 import { listClippedTexts } from "./support/clipped-text.ts";
 import { apply, embedPath, expect, openLab, test, type, waitForGrade, waitForLab, write } from "./support/page.ts";
@@ -24,20 +24,20 @@ async function readScreen(bench: Locator): Promise<Screen> {
   return { controls: await controls.allTextContents(), hasTable: (await bench.locator("table:visible").count()) > 0 };
 }
 
-for (const [chapter, own] of Map.groupBy(labs, ({ id }) => id.split("/")[0]))
-  test(`the labs of ${chapter} show their whole task, and have what it names`, async ({ page }) => {
-    test.setTimeout(60_000 * (own.length + 1));
-    for (const lab of own) {
-      await page.goto(`${embedPath}?lab=${lab.id}`);
-      const bench = await waitForLab(page, lab.id);
-      await expectWholeText(bench, lab.id);
-      const wholeTask = bench.getByRole("button", { name: "Whole task" });
-      if (await wholeTask.isVisible()) {
-        await wholeTask.click();
-        await expectWholeText(bench, lab.id);
-      }
-      await softly.poll(async () => listMissingThings(lab, await readScreen(bench)), { message: lab.id }).toEqual([]);
+/** A level, a finale, a lab with files and a lab with a table. labs.test.ts reads the texts of the others. */
+const SAMPLE = ["pods/move-back-in", "components/asleep-on-the-job", "probes/database-down", "glossary/grand-trace"];
+
+for (const id of SAMPLE)
+  test(`${id} shows its whole task, and has what it names`, async ({ page }) => {
+    await page.goto(`${embedPath}?lab=${id}`);
+    const bench = await waitForLab(page, id);
+    await expectWholeText(bench, id);
+    const wholeTask = bench.getByRole("button", { name: "Whole task" });
+    if (await wholeTask.isVisible()) {
+      await wholeTask.click();
+      await expectWholeText(bench, id);
     }
+    await softly.poll(async () => listMissingThings(labOf(id)!, await readScreen(bench))).toEqual([]);
   });
 
 test("a button leads to the end of a long task", async ({ page }) => {
