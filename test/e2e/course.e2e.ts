@@ -57,11 +57,11 @@ test("the home page resumes where the reader stopped, and the contents show what
   const solvedLabs = labsIn(second).filter(({ isExtra }) => !isExtra).length;
   await expect(page.locator(`[data-chapter="${second.id}"]`)).toContainText(`${solvedLabs} of ${solvedLabs + 1} done`);
 
-  await page.locator(".progress-ring").click();
+  await page.locator(".progress-link").click();
   await expect(page.locator(".standing label")).toHaveText(/^How Kubernetes works: 0 of \d+ exercises done$/);
   await page.getByText("Your results in the other parts").click();
-  await page.getByRole("button", { name: "First steps ✓ Complete" }).click();
-  await expect(page.getByRole("dialog", { name: /^First steps/ })).toContainText("✓ solved");
+  await page.getByRole("button", { name: "First steps Complete" }).click();
+  await expect(page.getByRole("dialog", { name: /^First steps/ })).toContainText("solved");
 });
 
 test("Continue returns to a level, and to the text once the learner has read on", async ({ page }) => {
@@ -69,7 +69,7 @@ test("Continue returns to a level, and to the text once the learner has read on"
   const { id } = readLevels("components")[1]!;
   await page.goto(`${path}?lab=${id}`);
   await closeLab(await waitForLab(page, id));
-  await page.locator(".progress-ring").click();
+  await page.locator(".progress-link").click();
   await page.getByRole("link", { name: "Continue: Cluster components, level 2" }).click();
   await closeLab(await waitForLab(page, id));
   await expect(async () => {

@@ -52,7 +52,7 @@ test("a drag edits the file, wins when it ends, and Enter opens the next level",
   await expect(bench.locator(".level-rule")).toBeInViewport();
   await expect(bench.locator('.level-list [data-done="true"]')).toHaveCount(1);
   expect(await bench.locator(".level-stage").boundingBox()).toEqual(stage);
-  await expect(bench.locator('.level-stars > [data-earned="true"]')).toHaveCount(1);
+  await expect(bench.locator('.level-marks [data-done="true"]')).toHaveCount(1);
   await expect(bench.locator(".level-preview svg").first()).toBeVisible();
   await expect(bench.locator(".level-next")).toBeFocused();
   await page.keyboard.press("Enter");

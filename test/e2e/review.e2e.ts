@@ -28,8 +28,8 @@ test("the review asks what is due, mistakes first, keeps its round, and exports 
   );
   await page.goto("/practice/");
   await expect(page.getByRole("link", { name: "Review 2 due" })).toBeVisible();
-  await page.locator(".progress-ring").click();
-  await expect(page.locator(".progress-ring")).toContainText("Reviews due 2");
+  await page.locator(".progress-link").click();
+  await expect(page.locator(".progress-link")).toContainText("Reviews due 2");
   await page.getByRole("link", { name: "Review (2 due)" }).click();
   await expect(page.getByText("Questions due: 2")).toBeVisible();
   await page.locator(`[data-item="${sure.id}"]`).getByRole("button", { name: "Show the answer" }).click();

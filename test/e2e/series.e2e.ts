@@ -82,7 +82,7 @@ test("a level's box has its picture, opens it, gets the learner back and shows t
   await solveLab(await startLab(box), lab!);
   await closeLab(await moveTo(page, next!.id));
   await expectBackAt(box.locator(".lab-open"));
-  await expect(box).toContainText("✓ solved");
+  await expect(box).toContainText("solved");
 
   await page.goto(`${path}?lab=${next!.id}`);
   await closeLab(await benchOf(page, next!.id));
@@ -121,7 +121,7 @@ test("the progress page has one item for a series, whose box offers the first op
   await page.goto("/progress/");
   await page.getByRole("button", { name: `etcd and Raft 2 of ${levels.length + 1} done` }).click();
   const item = page.locator(`#details-etcd [data-lab="${first.id}"]`);
-  await expect(item).toContainText(`✓ solved, 2 of ${levels.length} levels`);
+  await expect(item).toContainText(`solved, 2 of ${levels.length} levels`);
   await item.getByRole("link").first().click();
   await page.locator(`.level-box[data-lab="${second.id}"] .lab-open`).click();
   const bench = await benchOf(page, second.id);

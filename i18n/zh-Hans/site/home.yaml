@@ -111,9 +111,9 @@ noEditor:
   linted: 3290o5
   text: 这个命令行没有编辑器，练习场里有。
 complete:
-  source: rop5je
-  linted: 30ahal
-  text: ✓ 已完成
+  source: vwanog
+  linted: pifhy5
+  text: 已完成
 notes:
   source: m8dmmv
   linted: 6iqn0c
@@ -207,9 +207,9 @@ chapterTime:
   linted: 0lixb9
   text: 阅读第 {number} 章 · {minutes} 分钟
 levelsComplete:
-  source: 65wx0y
-  linted: btppbc
-  text: ✓ 已通关
+  source: sjvufo
+  linted: e94gzu
+  text: 已通关
 takeQuiz:
   source: od2rpe
   linted: ha4rlv

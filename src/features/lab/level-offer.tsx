@@ -9,6 +9,7 @@ import { useLabCard } from "../../ui/loading/use-card.ts";
 import { whenNear } from "../../ui/loading/when-near.ts";
 import { Prose } from "../../ui/prose.tsx";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
+import { DoneLabel } from "../../ui/done-mark.tsx";
 import { loadFirstFrame, warmLab } from "./launcher.tsx";
 import { LevelButton } from "./level-button.tsx";
 import { usePlaceInText } from "./state/use-place-in-text.ts";
@@ -45,8 +46,7 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
     >
       <header className="lab-head">
         <p className="lab-kind">
-          {seriesText.place({ number, count })}{" "}
-          {isSolved ? <span className="lab-solved">✓ {labText.solved()}</span> : null}
+          {seriesText.place({ number, count })} {isSolved ? <DoneLabel>{labText.solved()}</DoneLabel> : null}
         </p>
         <h3 id={headingId}>{card.words.title}</h3>
       </header>

@@ -17,6 +17,7 @@ import { whenIdle } from "../../ui/loading/when-idle.ts";
 import { useAnswerPath } from "../../ui/use-is-embedded.ts";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
 import { useProgress } from "../../ui/use-progress.ts";
+import { DoneMark } from "../../ui/done-mark.tsx";
 import { loadFirstFrame, StartedLab, warmLab } from "./launcher.tsx";
 import { usePlaceInText } from "./state/use-place-in-text.ts";
 import { LevelButton } from "./level-button.tsx";
@@ -116,9 +117,9 @@ function NumberedButton({ level, isNext }: { readonly level: LoadedLevel; readon
   useBrokenLinks().collectAnchor(anchorOf(id));
   const label = seriesText[isSolved ? "solvedLevel" : "level"]({ number, title: card.words.title });
   return (
-    <li id={hasBox ? undefined : anchorOf(id)} data-done={isSolved ? "" : undefined}>
+    <li id={hasBox ? undefined : anchorOf(id)}>
       <LevelButton level={id} title={label} aria-label={label} aria-current={isNext ? "step" : undefined}>
-        {isSolved ? "✓" : number}
+        <DoneMark isDone={isSolved}>{number}</DoneMark>
       </LevelButton>
     </li>
   );

@@ -11,6 +11,7 @@ import { pathOfLab } from "../../ui/contents/course.ts";
 import { Prerequisites } from "../../ui/contents/prerequisites.tsx";
 import { describeSolvedLevels, hasSolved, isItemSolved } from "../../ui/contents/series.ts";
 import { useProgress } from "../../ui/use-progress.ts";
+import { DoneLabel } from "../../ui/done-mark.tsx";
 import type { PageResult } from "./page-result.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
 
@@ -88,7 +89,7 @@ function SeriesState({ series }: { readonly series: ReportedLab }): ReactNode {
   if (!isItemSolved(progress, series)) return count;
   return (
     <>
-      <span className="lab-solved">✓ {progressText.solved()}</span>
+      <DoneLabel>{progressText.solved()}</DoneLabel>
       {separator("comma") + count}
     </>
   );
@@ -98,7 +99,7 @@ function LabState({ result }: { readonly result: LabResult | undefined }): React
   if (result === undefined) return progressText.untouched();
   return (
     <>
-      {result.passed ? <span className="lab-solved">✓ {progressText.solved()}</span> : progressText.started()}
+      {result.passed ? <DoneLabel>{progressText.solved()}</DoneLabel> : progressText.started()}
       {separator("comma")}
       {progressText.points({ points: result.points, of: result.maxPoints })}
       {result.isEarlier ? ` ${storageText.earlierResult()}` : null}

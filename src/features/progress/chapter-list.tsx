@@ -1,5 +1,5 @@
 import Link from "@docusaurus/Link";
-import type { CSSProperties, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { bookText } from "../../text/book.ts";
 import { customLabsText } from "../../text/custom-labs.ts";
 import { homeText } from "../../text/home.ts";
@@ -12,6 +12,7 @@ import { type PageResult, resultOfPage } from "./page-result.ts";
 import { QuizRemainder } from "./quiz-remainder.tsx";
 import { useResumePoint } from "./resume.tsx";
 import { progressText } from "./text/progress.ts";
+import { DoneMark } from "../../ui/done-mark.tsx";
 import type { ReportedLab } from "./use-all-labs.ts";
 import "./chapter-list.css";
 
@@ -70,14 +71,11 @@ function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
   const result = resultOfPage(progress, page.id, labs);
   const { isComplete } = result;
   const mark = isComplete ? homeText.complete() : describeCount(result);
-  const share = isComplete ? 1 : result.done / Math.max(1, result.of);
   const name = shortTitle(page.title);
   const detailsId = `details-${page.id}`;
   return (
     <li data-chapter={page.id} data-done={isComplete ? "" : undefined}>
-      <span className="chapter-list-number" style={{ "--share": share } as CSSProperties}>
-        {page.order}
-      </span>
+      <span className="chapter-list-number">{isComplete ? <DoneMark /> : page.order}</span>
       <Link to={page.path} aria-current={isCurrent ? "step" : undefined}>
         <b>{name}</b>
         {page.title.slice(name.length)}

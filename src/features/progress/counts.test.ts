@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from "vitest";
 import { noProgress, type Progress } from "../../runtime/storage/progress.ts";
 import { book, chapters } from "../../ui/contents/contents.ts";
 import { course, labItems } from "../../ui/contents/course.ts";
-import { countPart, partAt, shareOfPartAt } from "./counts.ts";
+import { countPart, partAt } from "./counts.ts";
 import { resultOfPage } from "./page-result.ts";
 import { findLevelLeftBehind, findResumePoint } from "./resume-point.ts";
 
@@ -88,7 +88,6 @@ describe("the count of exercises", () => {
     const progress = after([...levels, "components/modernise", "first-steps/run-a-pod"]);
     const of = subjects.chapters.reduce((sum, { exercises }) => sum + exercises, 0);
     expect(countPart(progress, subjects)).toEqual({ done: levels.length, of });
-    expect(shareOfPartAt(progress, `/zh-Hans${etcd.path}`)).toBe(levels.length / of);
   });
 });
 

@@ -1,11 +1,10 @@
 // The count of a part of the book, which is the sum of its chapters.
-import { loadPlace } from "../../runtime/storage/place.ts";
 import type { Progress } from "../../runtime/storage/progress.ts";
 import type { BookPart } from "../../ui/contents/book.ts";
-import { book, chapters, currentPageOf } from "../../ui/contents/contents.ts";
+import { book, currentPageOf } from "../../ui/contents/contents.ts";
 import { labItems } from "../../ui/contents/course.ts";
 import { type Count, resultOfPage } from "./page-result.ts";
-import { findResumePoint, positionOfLatestLab } from "./resume-point.ts";
+import { positionOfLatestLab } from "./resume-point.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
 
 export function countPart(progress: Progress, part: BookPart): Count {
@@ -20,11 +19,4 @@ export function partAt(progress: Progress, page: string | undefined): BookPart {
   const partOf = (id = ""): BookPart | undefined =>
     book.parts.find((part) => part.chapters.some((chapter) => chapter.id === currentPageOf(id)?.id));
   return partOf(page) ?? partOf(positionOfLatestLab(progress)?.page) ?? book.parts[0]!;
-}
-
-/** How much of the learner's part is done, from 0 to 1, while the page with this address is open. */
-export function shareOfPartAt(progress: Progress, pathname: string): number {
-  const page = chapters.find(({ path }) => pathname.endsWith(path)) ?? findResumePoint(progress, loadPlace())?.page;
-  const { done, of } = countPart(progress, partAt(progress, page?.id));
-  return done / Math.max(1, of);
 }

@@ -4,6 +4,7 @@ import { quizText } from "./text/quiz.ts";
 import { currentPageOf } from "../../ui/contents/contents.ts";
 import { shortTitle } from "../../ui/contents/short-title.ts";
 import { Inline } from "../../ui/prose.tsx";
+import { DoneMark } from "../../ui/done-mark.tsx";
 import { questionIndex } from "./question-index.ts";
 
 const SECTIONS_MAX = 3;
@@ -22,11 +23,7 @@ export function Score({ right, of, missed, children }: Props): ReactNode {
   return (
     <>
       <div className="quiz-score">
-        <svg viewBox="-40 -40 80 80" aria-hidden="true">
-          <circle r={35} />
-          {right > 0 ? <circle r={35} pathLength={1} strokeDasharray={`${right / of} 1`} /> : null}
-          <text y={6}>{right === of ? "✓" : `${right}/${of}`}</text>
-        </svg>
+        <DoneMark isDone={right === of}>{`${right}/${of}`}</DoneMark>
         <div>
           <strong>{quizText.score({ right, of })}</strong>
           {children}

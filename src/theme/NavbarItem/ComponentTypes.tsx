@@ -1,6 +1,6 @@
 import ComponentTypes from "@theme-original/NavbarItem/ComponentTypes";
-import { ProgressRing } from "@site/src/features/progress/progress-ring.tsx";
+import { ProgressLink } from "@site/src/features/progress/progress-link.tsx";
 
-const types: typeof ComponentTypes = { ...ComponentTypes, "custom-progress": ProgressRing };
+const types: typeof ComponentTypes = { ...ComponentTypes, "custom-progress": ProgressLink };
 
 export default types;

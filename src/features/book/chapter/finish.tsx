@@ -4,6 +4,7 @@ import { mergeProgress, noProgress } from "../../../runtime/storage/progress.ts"
 import { bookText } from "../../../text/book.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
+import { DoneLabel } from "../../../ui/done-mark.tsx";
 
 /** Lets the reader complete a chapter that has nothing to grade. */
 export function Finish({ chapter }: { readonly chapter: string }): ReactNode {
@@ -15,8 +16,7 @@ export function Finish({ chapter }: { readonly chapter: string }): ReactNode {
     <p role="status" data-pagefind-ignore="">
       {isDone ? (
         <>
-          <span className="lab-solved">✓ {bookText.chapterFinished()}</span> ·{" "}
-          <Link to="/map/">{bookText.contents()}</Link>
+          <DoneLabel>{bookText.chapterFinished()}</DoneLabel> · <Link to="/map/">{bookText.contents()}</Link>
         </>
       ) : (
         <button type="button" className="button-main" disabled={!isLive} onClick={finish}>

@@ -10,6 +10,7 @@ import { hasSolved, isSeriesComplete } from "../../../ui/contents/series.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
 import type { Subject } from "../../../ui/contents/subjects.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
+import { DoneLabel, DoneMark } from "../../../ui/done-mark.tsx";
 import { TilePicture, usePreviewMotion } from "../gallery/gallery.tsx";
 import "./subjects.css";
 
@@ -48,9 +49,11 @@ function SubjectCard({ subject, isMoving }: CardProps): ReactNode {
         <h3>
           {name}{" "}
           <small>
-            {isComplete
-              ? homeText.levelsComplete()
-              : homeText.chapterTime({ number: chapter.order, minutes: chapter.minutes.reading })}
+            {isComplete ? (
+              <DoneLabel>{homeText.levelsComplete()}</DoneLabel>
+            ) : (
+              homeText.chapterTime({ number: chapter.order, minutes: chapter.minutes.reading })
+            )}
           </small>
         </h3>
       </Link>
@@ -61,7 +64,7 @@ function SubjectCard({ subject, isMoving }: CardProps): ReactNode {
         </Link>
         <span role="img" aria-label={seriesText.solvedOf({ solved: solved.length, of: levels.length })}>
           {levels.map((level) => (
-            <i key={level} data-done={solved.includes(level)} />
+            <DoneMark key={level} isDone={solved.includes(level)} />
           ))}
         </span>
       </p>

@@ -12,6 +12,7 @@ import { course } from "../../../ui/contents/course.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { incidentAddress } from "../../../ui/addresses.ts";
+import { DoneLabel } from "../../../ui/done-mark.tsx";
 import { DrawStatus } from "../../../workbench/practice/draw-status.tsx";
 import { Streak } from "./streak.tsx";
 import { dateOf, useAttempts } from "../../../workbench/practice/use-attempts.ts";
@@ -117,13 +118,11 @@ function Recent(): ReactNode {
             <Link to={incidentAddress(attempt.id)}>{attempt.title}</Link>
             <span className="practice-note">
               {incidentsText.levelName({ level: attempt.level })} · {dateOf(attempt)} ·{" "}
-              <strong className={attempt.isSolved ? "coverage-covered" : undefined}>
-                {attempt.isSolved
-                  ? incidentsText.solved()
-                  : attempt.hasEnded
-                    ? incidentsText.gaveUp()
-                    : incidentsText.open()}
-              </strong>
+              {attempt.isSolved ? (
+                <DoneLabel>{incidentsText.solved()}</DoneLabel>
+              ) : (
+                <strong>{attempt.hasEnded ? incidentsText.gaveUp() : incidentsText.open()}</strong>
+              )}
             </span>
           </li>
         ))}

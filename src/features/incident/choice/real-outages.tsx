@@ -6,6 +6,7 @@ import { bookText } from "../../../text/book.ts";
 import { incidentsText } from "../text/incidents.ts";
 import { book } from "../../../ui/contents/contents.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
+import { DoneLabel } from "../../../ui/done-mark.tsx";
 
 /** Leads to the outages that are modeled on public postmortems, and says how far the reader is with each. */
 export function RealOutages(): ReactNode {
@@ -38,7 +39,7 @@ function Achieved({ text }: { readonly text: string }): ReactNode {
   return (
     <>
       {" · "}
-      <strong className="coverage-covered">{text}</strong>
+      <DoneLabel>{text}</DoneLabel>
     </>
   );
 }

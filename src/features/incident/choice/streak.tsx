@@ -3,6 +3,7 @@ import { incidentStore } from "../../../runtime/storage/work/incident-attempt.ts
 import { streakOf } from "./incident-streak.ts";
 import { incidentsText } from "../text/incidents.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
+import { DoneMark } from "../../../ui/done-mark.tsx";
 import { useAttempts } from "../../../workbench/practice/use-attempts.ts";
 import "./streak.css";
 
@@ -20,12 +21,12 @@ export function Streak(): ReactNode {
         {week.map(({ date, isSolved }) => {
           const day = date.toLocaleDateString(lang, { weekday: "long" });
           return (
-            <li key={day} data-solved={isSolved}>
+            <li key={day}>
               <span
                 role="img"
                 aria-label={isSolved ? incidentsText.solvedOn({ day }) : incidentsText.notSolvedOn({ day })}
               >
-                {isSolved ? "✓" : date.getDate()}
+                <DoneMark isDone={isSolved}>{date.getDate()}</DoneMark>
               </span>
             </li>
           );

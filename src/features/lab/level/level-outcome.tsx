@@ -13,7 +13,7 @@ import { verdictOf } from "../model/levels/picture-verdict.ts";
 import { Conditions, reportInView } from "../series/conditions.tsx";
 import { LevelPicture } from "./level-picture.tsx";
 import { Sparks } from "../series/sparks.tsx";
-import { Stars } from "../series/stars.tsx";
+import { LevelMarks } from "../series/level-marks.tsx";
 import type { Winning } from "../state/use-winning.ts";
 import { reveal } from "../widgets/reveal.ts";
 
@@ -90,7 +90,7 @@ export function LevelOutcome({ lab, workplace, winning, onPointerDown, onStartOv
       </div>
       {remark === undefined ? null : <p className="lab-remark">{remark}</p>}
       {isWon ? <Sparks /> : null}
-      <Caption lab={lab} reply={shown.reply} reward={isWon && <Stars card={card} />} onStartOver={onStartOver} />
+      <Caption lab={lab} reply={shown.reply} reward={isWon && <LevelMarks card={card} />} onStartOver={onStartOver} />
     </div>
   );
 }

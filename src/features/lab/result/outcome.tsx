@@ -12,7 +12,7 @@ import { Caption } from "./caption.tsx";
 import { OutcomePicture, type OutcomePictureProps } from "./outcome-picture.tsx";
 import { WidenButton } from "./widen-button.tsx";
 
-const Stars = lazyComponent(async () => (await import("../series/stars.tsx")).Stars);
+const LevelMarks = lazyComponent(async () => (await import("../series/level-marks.tsx")).LevelMarks);
 
 interface Props extends OutcomePictureProps {
   /** If false, the pane has only the reply. */
@@ -43,7 +43,7 @@ export function Outcome(props: Props): ReactNode {
       {hasPicture ? (replacement ?? picture) : null}
       <WidenButton pane={pane} />
       {warning === undefined || replacement ? null : <p className="lab-remark">{warning}</p>}
-      <Caption lab={lab} reply={presentation.reply} hint={hint} reward={celebrates && <Stars card={card} />} />
+      <Caption lab={lab} reply={presentation.reply} hint={hint} reward={celebrates && <LevelMarks card={card} />} />
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { seriesText } from "../../../text/series.ts";
 import { hasSolved } from "../../../ui/contents/series.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { levelFrameText } from "../text/level-frame.ts";
+import { DoneMark } from "../../../ui/done-mark.tsx";
 import { LevelLink } from "./level-link.tsx";
 
 /** The row of numbered links in a level's bar, one for each level of its series. Other labs have none. */
@@ -23,9 +24,8 @@ export function LevelList({ card }: { readonly card: BenchCard }): ReactNode {
             title={label}
             aria-label={label}
             aria-current={id === card.id ? "step" : undefined}
-            data-done={isSolved}
           >
-            {isSolved ? "✓" : index + 1}
+            <DoneMark isDone={isSolved}>{index + 1}</DoneMark>
           </LevelLink>
         );
       })}

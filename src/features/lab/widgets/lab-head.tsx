@@ -7,6 +7,7 @@ import { storageText } from "../../../text/storage.ts";
 import type { BenchCard, LabCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { Term } from "../../../ui/term.tsx";
+import { DoneLabel } from "../../../ui/done-mark.tsx";
 
 interface HeadProps {
   readonly card: LabCard;
@@ -26,7 +27,7 @@ export function LabHead({ card, heading, result }: HeadProps): ReactNode {
       <h3 id={heading}>{card.words.title}</h3>
       {result?.passed === true ? (
         <p className="lab-result">
-          <span className="lab-solved">✓ {labText.solved()}</span>
+          <DoneLabel>{labText.solved()}</DoneLabel>
           {result.points < result.maxPoints
             ? ` · ${labText.points({ points: result.points, maxPoints: result.maxPoints })}`
             : null}

@@ -6,6 +6,7 @@ import { useData, useLabCard } from "../../../ui/loading/use-card.ts";
 import { type Progress, versionsOf } from "../../../runtime/storage/progress.ts";
 import { projectText } from "../text/project.ts";
 import { yearText } from "../text/year.ts";
+import { DoneMark } from "../../../ui/done-mark.tsx";
 import { SealedFrame } from "../../../pictures/views/browser/sealed-frame.tsx";
 import { StageLink } from "../stage/stage-link.tsx";
 
@@ -36,7 +37,7 @@ export function Overview({ scorecard, progress, isShop }: Props): ReactNode {
                 {index + 1}{" "}
                 {index < count ? (
                   <span role="img" aria-label={yearText.passed()}>
-                    ✓
+                    <DoneMark />
                   </span>
                 ) : null}
               </b>
