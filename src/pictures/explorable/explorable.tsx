@@ -52,7 +52,6 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
   const pointedName = usePointedName();
   const display = displayOf(spec, state.snapshot, state.share);
   const hasClock = (spec.speed ?? spec.seconds) !== undefined;
-  const hasControls = (spec.controls ?? spec.buttons) !== undefined;
   const isReady = isInView && !needsEngine && !state.isAwaited;
   return (
     <NamesContext value={spec.names}>
@@ -65,15 +64,17 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         onPointerMove={state.failure === undefined ? driver.start : undefined}
         onFocus={driver.start}
       >
-        <Head spec={spec} isAlone={isAlone} query={query} hasControls={hasControls} {...driving} />
+        <Head spec={spec} isAlone={isAlone} query={query} {...driving} />
         <div className="explore-stage" role="group" aria-label={spec.alt} aria-busy={state.isAwaited}>
           <PointedNameContext value={pointedName}>
             <Pictures spec={spec} share={display.share} {...driving} />
           </PointedNameContext>
         </div>
-        {hasClock ? <Player playback={playbackOf(driving)} /> : null}
-        {hasControls ? <Controls spec={spec} {...driving} /> : null}
-        <Outcome spec={spec} state={state} display={display} />
+        <div className="explore-bar">
+          {hasClock ? <Player playback={playbackOf(driving)} /> : null}
+          <Controls spec={spec} {...driving} />
+        </div>
+        <Outcome card={card} state={state} display={display} />
       </div>
     </NamesContext>
   );
@@ -83,19 +84,16 @@ interface HeadProps extends DriverProps {
   readonly spec: Explorable;
   readonly isAlone: boolean;
   readonly query: string;
-  readonly hasControls: boolean;
 }
 
-function Head({ spec, isAlone, query, hasControls, ...driving }: HeadProps): ReactNode {
+function Head({ spec, isAlone, query, ...driving }: HeadProps): ReactNode {
   return (
     <div className="explore-head">
       <div>
         {isAlone ? null : <p className="explore-title">{spec.title}</p>}
-        {hasControls ? (
-          <p className="explore-caption">
-            <Marked text={spec.caption} />
-          </p>
-        ) : null}
+        <p className="explore-caption">
+          <Marked text={spec.caption} />
+        </p>
       </div>
       {spec.inline === true ? null : <RestartButton {...driving} />}
       {isAlone || spec.inline === true ? null : (

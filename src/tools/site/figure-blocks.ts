@@ -15,12 +15,18 @@ interface Node {
   readonly [key: string]: unknown;
 }
 
+/** An attribute whose value is null is true. */
+type Attributes = Readonly<Record<string, string | null>>;
+
 /** A remark plugin: each fenced `figure` block, which is YAML, becomes a `<Figure>` element, and each `explorable` block an `<Explorable>`. */
 export function placeFigures(): (tree: Node, file: { readonly path: string }) => void {
   return (tree, file) => {
+    // The opening figure stands before the first section.
+    const opening = tree.children?.find(({ lang, depth }) => lang === "explorable" || depth === 2);
     const convert = (node: Node): Node => {
       if (node.children !== undefined) node.children = node.children.map(convert);
-      if (node.type === "code" && node.lang === "explorable") return explorableElement(node.value ?? "");
+      if (node.type === "code" && node.lang === "explorable")
+        return explorableElement(node.value ?? "", node === opening ? { isOpening: null } : {});
       if (node.type !== "code" || node.lang !== "figure") return node;
       const { spec, problems } = readFigure(node.value ?? "");
       if (spec === undefined) throw new Error(`${file.path}:${node.position?.start.line ?? 1}: ${problems.join("; ")}`);
@@ -31,12 +37,12 @@ export function placeFigures(): (tree: Node, file: { readonly path: string }) =>
   };
 }
 
-function explorableElement(block: string): Node {
+function explorableElement(block: string, attributes: Attributes): Node {
   const id = /^id: ["']?([\w-]+)/m.exec(block)?.[1] ?? "";
-  return elementOf(/^inline: true/m.test(block) ? "InlineExplorable" : "Explorable", { id });
+  return elementOf(/^inline: true/m.test(block) ? "InlineExplorable" : "Explorable", { id, ...attributes });
 }
 
-function elementOf(name: string, values: Readonly<Record<string, string>>): Node {
+function elementOf(name: string, values: Attributes): Node {
   const attributes = Object.entries(values).map(([key, value]) => ({ type: "mdxJsxAttribute", name: key, value }));
   return { type: "mdxJsxFlowElement", name, attributes, children: [] };
 }

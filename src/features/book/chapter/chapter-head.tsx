@@ -18,9 +18,9 @@ export function ChapterHead({ children }: { readonly children?: ReactNode }): Re
       <div className="chapter-head">
         <p className="chapter-number">{bookText.appendices()}</p>
         <h1>{children}</h1>
-        <p className="chapter-facts">
+        <div className="chapter-facts">
           <SourceNotesSwitch />
-        </p>
+        </div>
         <TranslationNotice />
       </div>
     );
@@ -47,7 +47,10 @@ export function ChapterHead({ children }: { readonly children?: ReactNode }): Re
         {bookText[chapter.part.division === "deep-dives" ? "deepDiveOf" : "chapterOf"]({
           number: chapter.order,
           part: chapter.part.title,
-        })}
+        })}{" "}
+        <span className="chapter-amounts" data-pagefind-ignore="">
+          {amountsOf(chapter).join(" · ")}
+        </span>
       </p>
       <h1>
         {children}{" "}
@@ -55,10 +58,9 @@ export function ChapterHead({ children }: { readonly children?: ReactNode }): Re
           {chapter.chinese}
         </span>
       </h1>
-      <Prerequisites chapter={chapter} />
-      <p className="chapter-facts">
-        <span>{amountsOf(chapter).join(" · ")}</span> <SourceNotesSwitch />
-      </p>
+      <div className="chapter-facts">
+        <Prerequisites chapter={chapter} /> <SourceNotesSwitch />
+      </div>
       <TranslationNotice />
     </div>
   );

@@ -4,8 +4,14 @@ import { Island } from "../../../ui/loading/island.tsx";
 
 const Loaded = lazy(async () => ({ default: (await import("../gallery/loaded-explorable.tsx")).LoadedExplorable }));
 
+interface Props {
+  readonly id: string;
+  /** Whether it stands before the chapter's first section. */
+  readonly isOpening?: boolean;
+}
+
 /** An `explorable` block of a chapter. It stays as it was served, without any code of its own, until it is in view. On a small screen, or if it needs the engine to play, it also waits for the reader to act. */
-export function Explorable({ id }: { readonly id: string }): ReactNode {
+export function Explorable({ id, isOpening = false }: Props): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const [isReached, setReached] = useState(false);
   // `?lab=` opens a lab over the whole window: see `useOpenLab`. Keys pressed there must not start a hidden engine.
@@ -26,7 +32,7 @@ export function Explorable({ id }: { readonly id: string }): ReactNode {
     };
   }, [isReached, isCovered]);
   return (
-    <figure ref={figure} data-explorable={id} data-pagefind-ignore="">
+    <figure ref={figure} data-explorable={id} data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
       <Island name={`explorable-${id}`} waiting={null} hydrates={isReached ? "now" : "never"}>
         <Loaded id={id} />
       </Island>
@@ -35,9 +41,9 @@ export function Explorable({ id }: { readonly id: string }): ReactNode {
 }
 
 /** A small figure that plays a recording. */
-export function InlineExplorable({ id }: { readonly id: string }): ReactNode {
+export function InlineExplorable({ id, isOpening = false }: Props): ReactNode {
   return (
-    <figure data-explorable={id} data-inline="" data-pagefind-ignore="">
+    <figure data-explorable={id} data-inline="" data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
       <Island name={`explorable-${id}`} waiting={null}>
         <Loaded id={id} />
       </Island>
