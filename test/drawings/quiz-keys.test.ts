@@ -37,8 +37,8 @@ test("a kube-proxy that stops on one node still works on the other", () => {
   const layout = layoutOf(data, WIDTH);
   const proxies = layout.stations.filter(({ component }) => component === "kube-proxy");
   expect(proxies.map((station) => statusOf({ data, layout, now: data.beats }, station))).toMatchObject([
-    { isStopped: true, done: 0 },
-    { isStopped: false, done: 1 },
+    { isStopped: true, done: [] },
+    { isStopped: false, done: [{ deed: "routed" }] },
   ]);
 });
 

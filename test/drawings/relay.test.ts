@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RelayPicture } from "../../src/pictures/drawings/control-plane/relay/reader.ts";
+import type { RelayPicture } from "../../src/pictures/drawings/control-plane/relay/model.ts";
 import { play, run, specs } from "./play.ts";
 
 test.each([
@@ -40,4 +40,36 @@ test("a bare Pod does not visit the controllers", () => {
   const spec = { ...specs.get("missing-step")!, setup: [], run: ["kubectl run web --image=nginx:1.27", "sleep 3"] };
   const { visits } = play(spec).pictures[0] as RelayPicture;
   expect(visits.map(({ component }) => component)).toEqual(["kube-apiserver", "etcd", "kube-scheduler", "kubelet"]);
+});
+
+const pictureOf = (id: string, settings = {}) => run(id, settings).pictures[0] as RelayPicture;
+
+test("kube-proxy gets a new Pod only after a controller has listed it", () => {
+  const played = pictureOf("relay-routes").visits.filter(({ isPlayed }) => isPlayed);
+  expect(played.map(({ deed }) => deed)).toEqual(["started", "listed", "routed"]);
+});
+
+test("the scheduler's verdicts are drawn on the nodes", () => {
+  const [full, emptiest, other] = pictureOf("filter-score-bind").nodes.map(({ room }) => room!);
+  expect([full, emptiest, other]).toMatchObject([
+    { taken: 3, own: 0, isFiltered: true },
+    { taken: 1, own: 2, isFiltered: false },
+    { taken: 2, own: 0, isFiltered: false },
+  ]);
+  expect(emptiest.score).toBeGreaterThan(other.score!);
+});
+
+test("only the stopped kubelet's heartbeats end, and its node is NotReady a minute after the last", () => {
+  const { nodes, outage } = pictureOf("heartbeats-stop");
+  const [healthy, silent] = nodes.map(({ pulse }) => pulse!);
+  expect(healthy.notReadyFrom).toBeUndefined();
+  expect(healthy.renewals.at(-1)).toBeGreaterThan(silent.notReadyFrom!);
+  expect(silent.renewals.at(-1)).toBeLessThan(outage!.from);
+  expect((silent.notReadyFrom! - silent.renewals.at(-1)!) * silent.secondsPerBeat).toBeCloseTo(57, -1);
+});
+
+test("a static Pod that starts again is not taken for the new Pod", () => {
+  const { visits, manifests } = pictureOf("move-a-manifest", { back: true });
+  expect(manifests.filter(({ isMoved }) => isMoved).map(({ name }) => name)).toEqual(["kube-controller-manager.yaml"]);
+  expect(visits.at(-1)).toMatchObject({ deed: "started", outcome: "done" });
 });

@@ -22,7 +22,7 @@ const press =
 
 /** The page, the first result, and the changes that lead to another. */
 const CASES: readonly (readonly [string, string, readonly Change[], string])[] = [
-  ["explore/stop-a-component", "3 Pods serve", [press("Stop Scheduler")], "stays Pending"],
+  ["explore/stop-a-component", "cannot connect", [press("Stop Scheduler")], "stays Pending"],
   ["termination", "requests fail", [choose("Quiet")], "Hardly any fail"],
 ];
 

@@ -3,12 +3,10 @@ meta.description:
   linted: 80kehu
   text: 集群的各个组件负责什么、如何通信，以及某个组件出故障后哪些功能不受影响。
 (top):
-  source: 632fe0
-  linted: 4bm22z
+  source: 1zwht5
+  linted: u926sb
   text: |-
-    你想多加一个副本，kubectl 也输出了 `scaled`。可副本迟迟不启动，也没有任何报错。
-
-    Kubernetes 看上去是一个整体，负责容器的部署、扩缩容和修复（000-02、001-02、001-03）。其实它由几个独立的程序组成，称为**组件**（component），每个只管一步。只要停掉一个，变更就会悄无声息地卡在那里。
+    你想多加一个副本，kubectl 也输出了 `scaled`。可副本迟迟不启动，也没有任何报错。Kubernetes 由几个独立的程序组成，称为**组件**（component），现在其中一个停了。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,13 +14,13 @@ meta.description:
   linted: hi65r1
   text: 少了一个组件
 (top)/explorable1.caption:
-  source: mz8z6g
-  linted: s417j8
-  text: 看看副本能走到哪里，再让控制器运行。
+  source: 8f52oj
+  linted: m8obyh
+  text: 要得到新 Pod，每个组件都得完成一步。
 (top)/explorable1.alt:
-  source: 0bktj7
-  linted: vw529d
-  text: 增加副本的请求卡在已停止的控制器处。
+  source: f72ti6
+  linted: s6dc2y
+  text: kubectl 收到了 API 服务器的回复，变更却卡在已停止的控制器管理器前。控制器管理器运行时，调度器和 kubelet 也会各自完成一步。
 (top)/explorable1.controls.controllers.label:
   source: asgzi7
   linted: bwnp9b
@@ -44,12 +42,12 @@ meta.description:
   linted: rudig7
   text: 每个组件都做完了自己那一步，**Pod 就启动了**。
 follow-one-deployment:
-  source: 4eso73
-  linted: w181iw
+  source: te51f3
+  linted: k05elz
   text: |-
     ## 控制器管理器负责调谐
 
-    kubectl 为什么报告成功？因为它和其他客户端一样，只是向 **API 服务器**（API server）发了一个请求（000-08）。API 服务器校验你的 Deployment，存入名为 **etcd** 的数据库，随即回复（000-09）。这时还什么都没有运行。
+    容器的部署、扩缩容和修复，要靠所有组件共同完成（000-02、001-02、001-03）。那 kubectl 为什么还报告成功？因为它和其他客户端一样，只是向 **API 服务器**（API server）发了一个请求（000-08）。API 服务器校验你的 Deployment，存入名为 **etcd** 的数据库，随即回复（000-09）。这时还什么都没有运行。
 
     剩下的事由其他组件完成，过程都记在事件里。我们创建一个 Deployment，再读一读这些事件。那几个长选项只是筛选事件、排序，并选出三列：
 
@@ -60,67 +58,83 @@ follow-one-deployment:
     控制器从不关心发生过什么，只管对比期望状态和实际状态，再消除差异，这称为**调谐**（reconciliation）（001-17）。所以对它来说，扩缩容、滚动更新和重建丢失的 Pod 都是同一件事（000-03、001-06、001-14、001-15）。
 
     [[2]]
+follow-one-deployment/explorable1.title:
+  source: 9mm9wm
+  linted: rvm2rb
+  text: 控制器先对比，再纠正
+follow-one-deployment/explorable1.caption:
+  source: 6gfyky
+  linted: 48jfps
+  text: etcd 存好变更，kubectl 的事就完了。随后控制器清点 Pod。
+follow-one-deployment/explorable1.alt:
+  source: xslm9v
+  linted: tuzzbe
+  text: 删除一个 Pod 后，控制器期望两个，只找到一个；扩容后，它期望三个，只找到两个。两种情况下它都会创建一个 Pod。
+follow-one-deployment/explorable1.controls.change.label:
+  source: mxilqw
+  linted: f313qu
+  text: 你的操作
+follow-one-deployment/explorable1.controls.change.options.0.label:
+  source: gknww3
+  linted: fz84rf
+  text: 删除 Pod
+follow-one-deployment/explorable1.controls.change.options.0.set.cause:
+  source: gknww3
+  linted: fz84rf
+  text: 删除 Pod
+follow-one-deployment/explorable1.controls.change.options.1.label:
+  source: piwm01
+  linted: fnn306
+  text: 扩容到 3 个
+follow-one-deployment/explorable1.controls.change.options.1.set.cause:
+  source: yjgtdh
+  linted: wb2bs6
+  text: 期望 3 个 Pod
+follow-one-deployment/explorable1.results.0.text:
+  source: zo9y56
+  linted: gavm3n
+  text: '**<<ready>> 个 Pod 在运行，符合期望**。控制器只看到少了一个，并不关心原因。'
 the-control-plane-and-the-nodes:
-  source: h2xh0a
-  linted: yv929f
+  source: 5d62sm
+  linted: sguyek
   text: |-
     ## 各组件监听 API 服务器
 
-    接下来，调度器选了一个节点，该节点的 kubelet 启动了 Pod。是谁通知它们的？这些组件从不互相调用（004-11），而是各自保持一个 **watch**（监听）：这是一种长时间不断开的 HTTP 请求，API 服务器通过它推送变化。组件做完自己那一步，把结果写回去，下一个组件就会通过自己的 watch 得知。待办的工作都已保存，所以组件即使停过一阵，恢复后也能接着做。
+    接下来，调度器选了一个节点，该节点的 kubelet 启动了 Pod。是谁通知它们的？这些组件从不互相调用（004-11），而是各自保持一个 **watch**（监听）：这是一种长时间不断开的 HTTP 请求，API 服务器通过它推送变化。组件做完自己那一步，把结果写回去，下一个组件就会通过自己的 watch 得知。
 
     [[1]]
 
     负责存储和决策的四个组件组成**控制平面**（control plane）（004-02、004-12）。**工作节点**（worker node）负责执行决策，可以是物理机，也可以是虚拟机（003-16、003-17）。
 
     [[2]]
-the-control-plane-and-the-nodes/figure1.caption:
-  source: rbz0qq
-  linted: y096pv
-  text: API 服务器是枢纽，也是 etcd 唯一的客户端。
-the-control-plane-and-the-nodes/figure1.alt:
-  source: 2k7vtq
-  linted: 848fbm
-  text: 调度器、控制器管理器、kubelet 和 kube-proxy 都连接 API 服务器。
-the-control-plane-and-the-nodes/figure1.boxes.scheduler.label:
-  source: jatssn
-  linted: pbcttd
-  text: 调度器
-the-control-plane-and-the-nodes/figure1.boxes.scheduler.note:
-  source: bwbp4a
-  linted: wv6wiz
-  text: 选择节点
-the-control-plane-and-the-nodes/figure1.boxes.manager.label:
-  source: lii2g7
-  linted: w2ddzs
-  text: 控制器管理器
-the-control-plane-and-the-nodes/figure1.boxes.manager.note:
-  source: 1e3t5e
-  linted: 15yk6n
-  text: 调谐
-the-control-plane-and-the-nodes/figure1.boxes.api.label:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-the-control-plane-and-the-nodes/figure1.boxes.etcd.note:
-  source: 71dyk0
-  linted: a7d4dt
-  text: 存储对象
-the-control-plane-and-the-nodes/figure1.boxes.kubelet.note:
-  source: ojezgz
-  linted: ckpxvk
-  text: 运行 Pod
-the-control-plane-and-the-nodes/figure1.boxes.proxy.note:
-  source: 7rmlqb
-  linted: h307id
-  text: 写入 Service 规则
-the-control-plane-and-the-nodes/figure1.groups.plane.label:
-  source: spfsfk
-  linted: m3z34a
-  text: 控制平面
-the-control-plane-and-the-nodes/figure1.groups.node.label:
-  source: el1d29
-  linted: theqpv
-  text: 每个节点
+the-control-plane-and-the-nodes/explorable1.title:
+  source: 6bet1n
+  linted: 7pgihf
+  text: 每一步都经过 API 服务器
+the-control-plane-and-the-nodes/explorable1.caption:
+  source: t1twg1
+  linted: bpgjlx
+  text: API 服务器是枢纽，也是 etcd 唯一的客户端。一开始，调度器处于停止状态。
+the-control-plane-and-the-nodes/explorable1.alt:
+  source: 5puk51
+  linted: ajih7a
+  text: 控制器把 ReplicaSet 和 Pod 写入 API 服务器。Pod 一直等到调度器恢复并选好节点，再由该节点的 kubelet 启动。
+the-control-plane-and-the-nodes/explorable1.controls.back.label:
+  source: trn5as
+  linted: h1y1uq
+  text: 调度器稍后恢复
+the-control-plane-and-the-nodes/explorable1.pictures.0.label:
+  source: ie301g
+  linted: tcwml0
+  text: Deployment
+the-control-plane-and-the-nodes/explorable1.results.0.text:
+  source: nftdcw
+  linted: xmx581
+  text: '**Pod 在 API 服务器里等待**。没有组件会调用调度器，所以也没有调用失败。'
+the-control-plane-and-the-nodes/explorable1.results.1.text:
+  source: gn2j91
+  linted: fv3t4m
+  text: '**调度器恢复后接着做**。待办的工作都已保存，不必重新发送。'
 container-runtime:
   source: 50xwdf
   linted: zd2aj6
@@ -135,61 +149,97 @@ container-runtime:
 
     [[2]]
 container-runtime/explorable1.title:
-  source: mq7ch3
-  linted: zddwrs
-  text: 只有一个 kubelet 动手
+  source: w0ulkp
+  linted: 0mjeae
+  text: 只有 Pod 所在节点的 kubelet 动手
 container-runtime/explorable1.caption:
-  source: ggz9jk
-  linted: stgs32
-  text: 看看哪个 kubelet 收到了 Pod。
+  source: d4eks2
+  linted: z52yk6
+  text: 两个 kubelet 都监听 API 服务器，但各自只关注本节点的 Pod。
 container-runtime/explorable1.alt:
-  source: 3o4ixi
-  linted: bqvnmy
-  text: 已保存的 Pod 从 API 服务器传到所在节点的 kubelet，由它启动。
+  source: 1rjngg
+  linted: 2s8bt1
+  text: 分给 worker-2 的 Pod 从 API 服务器传到该节点的 kubelet，kubelet 再让 containerd 启动容器。
 container-runtime/explorable1.results.0.text:
-  source: bpzszu
-  linted: m93ec5
-  text: '**现在 `web` 运行起来了**。另一个节点的 kubelet 无事可做。'
+  source: 4c1eho
+  linted: o3wr9d
+  text: '**containerd 在 `<<node>>` 上运行容器**。在这一步之前，Pod 只是一个对象。'
 scheduler:
-  source: fwiyvi
-  linted: 1cmj9p
+  source: 6p0pvu
+  linted: c67bzz
   text: |-
     ## 调度器：过滤、打分、绑定
 
-    为什么是 `worker-2`？这是**调度器**（scheduler）选的。Pod 可以[申请](./resources.mdx) CPU 和内存，节点上还没有申请出去的部分就是它的余量。假设一个新 Pod 申请 2 个 CPU：
+    为什么是 `worker-2`？这是**调度器**（scheduler）选的。Pod 可以[申请](./resources.mdx) CPU 和内存，节点上还没有申请出去的部分就是它的余量。
 
-    | 节点 | 余量 | 过滤 | 打分 |
-    | --- | --- | --- | --- |
-    | A | 1 个 CPU | 放不下 | |
-    | B | 3 个 CPU | 通过 | 较低 |
-    | C | 6 个 CPU | 通过 | 最高 |
+    [[1]]
 
     调度器先做**过滤**（filter），排除太满或状态不是 `Ready` 的节点，再给其余节点**打分**（score），默认偏向较空闲的节点。最后是**绑定**（bind），其实只是把节点名写进 Pod 的 `spec.nodeName`（000-07、000-11）。kubelet 靠这个字段找到自己的 Pod，所以已经写明节点的 Pod 不需要调度器。
 
-    [[1]]
+    [[2]]
+scheduler/explorable1.title:
+  source: jsjxo0
+  linted: ma0art
+  text: 调度器挑选节点
+scheduler/explorable1.caption:
+  source: 1c43i4
+  linted: od67v5
+  text: 每个方块代表一个 CPU，灰色的已由其他 Pod 申请。
+scheduler/explorable1.alt:
+  source: zkdci2
+  linted: g6dzuo
+  text: Pod 申请两个 CPU 时，worker-1 放不下，worker-2 比 worker-3 空闲，所以得分更高。申请四个时，哪个节点都放不下。
+scheduler/explorable1.controls.cpu.label:
+  source: 2ijvg5
+  linted: lszrw1
+  text: 新 Pod 申请
+scheduler/explorable1.controls.cpu.options.0.label:
+  source: 184aj8
+  linted: co7l05
+  text: 2 个 CPU
+scheduler/explorable1.controls.cpu.options.1.label:
+  source: 4704ft
+  linted: a9fin1
+  text: 4 个 CPU
+scheduler/explorable1.results.0.text:
+  source: uuhibw
+  linted: aq1x4p
+  text: 没有节点通过过滤，所以 **Pod 一直处于 Pending 状态**。
+scheduler/explorable1.results.1.text:
+  source: uwjbwv
+  linted: oizvim
+  text: '**Pod 绑定到了 `<<node>>`**，放得下它的节点里，这个最空闲。'
 kubelet:
-  source: x1iyee
-  linted: ghfimj
+  source: lymbux
+  linted: kd8xjd
   text: |-
     ## kubelet 上报状态和心跳
 
     控制平面怎么知道节点是 `Ready`、Pod 是 `Running`？全靠 kubelet。它会重启退出的容器，上报容器的状态，并且每 10 秒发送一次**心跳**（heartbeat）（000-16）。kubectl 显示的只是最近一次上报的内容。
 
-    Pod 都是 kubelet 启动的，所以它自己不能运行在 Pod 里。它是节点上的系统服务，用 `systemctl` 来停止和启动。在练习用的集群里，可以让 Pod 所在的节点停止上报：
+    Pod 都是 kubelet 启动的，所以它自己不能运行在 Pod 里。它是节点上的系统服务，用 `systemctl stop kubelet` 停止，用 `systemctl start kubelet` 启动。
 
     [[1]]
 
-    nginx 仍在那里运行，但控制平面无从得知，于是把节点标记为 `NotReady`，[认定它出了故障](./failure-detection.mdx)，并把上面的 Pod 从 Service 中摘除。现在把它恢复：
+    nginx 仍在那里运行，但控制平面无从得知，于是把节点标记为 `NotReady`，[认定它出了故障](./failure-detection.mdx)，并把上面的 Pod 从 Service 中摘除。
 
     [[2]]
-kubelet/View1.caption:
-  source: z25rat
-  linted: errp08
-  text: 没有了心跳，节点和上面的 Pod 都被视为未就绪。
-kubelet/View1.alt:
-  source: xp0oxc
-  linted: wcq215
-  text: web 的 Pod 在 worker-2 上，该节点处于 NotReady 状态。
+kubelet/explorable1.title:
+  source: fic8av
+  linted: k8ipdo
+  text: 心跳表明节点还活着
+kubelet/explorable1.caption:
+  source: dtjiyt
+  linted: tx74zy
+  text: 每个 kubelet 每 10 秒发送一次心跳，随后我们停掉 `worker-2` 上的那个。
+kubelet/explorable1.alt:
+  source: v9ynt8
+  linted: 6dfmye
+  text: worker-2 的心跳停了。大约一分钟后，控制器把它标记为 NotReady，上面的 Pod 虽然还在运行，也算作未就绪。
+kubelet/explorable1.results.0.text:
+  source: bzg0is
+  linted: ql4ggz
+  text: '**Pod 还在运行，`worker-2` 却被判定为故障**，因为它的 kubelet 不再发送心跳。'
 kube-proxy:
   source: ibjqvd
   linted: c3t3lb
@@ -202,21 +252,21 @@ kube-proxy:
 
     执行规则的是内核，所以 kube-proxy 虽然名叫代理，请求却并不经过它。在[默认模式](./kube-proxy.mdx#choosing-a-mode)下，到节点上运行 `iptables-save` 可以打印这些规则，每个就绪 Pod 的地址都对应一条 `DNAT` 规则。
 kube-proxy/explorable1.title:
-  source: dxqct6
-  linted: 3l4dok
-  text: 每个 kube-proxy 都写入规则
+  source: wyfjlz
+  linted: 6fnhfg
+  text: 每个 kube-proxy 都添加一条规则
 kube-proxy/explorable1.caption:
-  source: u1kj0t
-  linted: ly96vt
-  text: 看看新 Pod 何时收到第一个请求。
+  source: b23wc9
+  linted: wipywd
+  text: 用户的请求从底部进来。看看新 Pod 何时收到第一个。
 kube-proxy/explorable1.alt:
-  source: hkw5pa
-  linted: wbjj1p
-  text: kubelet 报告 Pod 已就绪。两个 kube-proxy 各添加一条规则，请求开始到达这个 Pod。
+  source: fmkhso
+  linted: k05vod
+  text: kubelet 报告 Pod 已就绪，控制器把它列入 EndpointSlice。两个 kube-proxy 各添加一条规则，请求开始到达这个 Pod。
 kube-proxy/explorable1.results.0.text:
-  source: f9v9d1
-  linted: mx3ksm
-  text: '**<<serving>> 个 Pod 都收到了请求**，因为规则里已经有了新 Pod。'
+  source: th0idq
+  linted: winsru
+  text: 规则里有了新 Pod，所以**<<serving>> 个 Pod 都收到了请求**。请求不经过任何组件。
 add-ons:
   source: ss0l8j
   linted: watg8n
@@ -231,8 +281,8 @@ add-ons:
 
     [[2]]
 what-happens-when-a-component-stops:
-  source: 0seqp8
-  linted: 3z3s57
+  source: utrabe
+  linted: f8smqs
   text: |-
     ## 控制平面由静态 Pod 启动
 
@@ -240,16 +290,44 @@ what-happens-when-a-component-stops:
 
     [[1]]
 
-    把文件移出这个目录，对应的组件就会停止。这样就能重现本章开头的故障：
+    把文件移出这个目录，对应的组件就会停止。
 
     [[2]]
 
-    Deployment 要求两个 Pod，却没有控制器来创建第二个。把文件放回去，这个 Pod 就会启动，不用你再提交一次：
+    这样就能重现本章开头的故障：
 
     [[3]]
+
+    Deployment 要求两个 Pod，却没有控制器来创建第二个。把文件放回去，这个 Pod 就会启动，不用你再提交一次：
+
+    [[4]]
+what-happens-when-a-component-stops/explorable1.title:
+  source: kc4aed
+  linted: exahl4
+  text: kubelet 根据文件运行控制平面
+what-happens-when-a-component-stops/explorable1.caption:
+  source: eczjsq
+  linted: 3e2qnx
+  text: 先把控制器管理器的文件移出目录，再增加一个副本。
+what-happens-when-a-component-stops/explorable1.alt:
+  source: fuagmb
+  linted: f8rnld
+  text: 文件离开目录后，控制平面的 kubelet 停掉了控制器管理器，变更只能等待。文件放回后，kubelet 重新启动它，Pod 随之启动。
+what-happens-when-a-component-stops/explorable1.controls.back.label:
+  source: xpyqyl
+  linted: rkb0bq
+  text: 把文件放回去
+what-happens-when-a-component-stops/explorable1.results.0.text:
+  source: 15s8g9
+  linted: xhsmsd
+  text: '**文件一移走，控制器管理器就停了**，变更只能等待。'
+what-happens-when-a-component-stops/explorable1.results.1.text:
+  source: jxzeh7
+  linted: jlurj5
+  text: '**文件放回后，控制器管理器重新启动**，并创建了 Pod。'
 find-the-missing-step:
-  source: amamxx
-  linted: x02ftw
+  source: nr8bkc
+  linted: zayhkw
   text: |-
     ## 排查卡住的变更
 
@@ -257,49 +335,37 @@ find-the-missing-step:
 
     [[1]]
 
-    创建 Pod 这一步归控制器管理器管，所以该怀疑的就是它。可以用 `kubectl get pods -n kube-system` 来确认；如果怀疑的是 kubelet，就用 `ssh NODE systemctl status kubelet`。
+    怀疑某个组件时，可以用 `kubectl get pods -n kube-system` 来确认；如果怀疑的是 kubelet，就用 `ssh NODE systemctl status kubelet`。
 
     [[2]]
-find-the-missing-step/figure1.caption:
-  source: btywcx
-  linted: e11lph
-  text: 刚才卡住的副本。找出最先缺失的那一步。
-find-the-missing-step/figure1.alt:
-  source: j6krjg
-  linted: tlozyb
-  text: 变更已经保存，但 Pod 不存在，也就谈不上分到节点或运行。
-find-the-missing-step/figure1.rows.0.label:
-  source: 3jzh92
-  linted: 47z4kk
-  text: kubectl get deployments
-find-the-missing-step/figure1.rows.0.fields.0.label:
-  source: 8mfvr0
-  linted: 8jfd1c
-  text: 变更已保存？
-find-the-missing-step/figure1.rows.0.fields.0.note:
-  source: shxitv
-  linted: dhsnr0
-  text: 是
-find-the-missing-step/figure1.rows.1.label:
-  source: fdt8ac
-  linted: zv1quj
-  text: kubectl get pods -o wide
-find-the-missing-step/figure1.rows.1.fields.0.label:
-  source: vvx2l7
-  linted: n0251d
-  text: 已创建？
-find-the-missing-step/figure1.rows.1.fields.0.note:
-  source: f21bqo
-  linted: cwo5ee
-  text: 否
-find-the-missing-step/figure1.rows.1.fields.1.label:
-  source: yjfrs5
-  linted: qaog3k
-  text: 有节点？
-find-the-missing-step/figure1.rows.1.fields.2.label:
-  source: i2zagv
-  linted: el7r47
-  text: 在运行？
+find-the-missing-step/explorable1.title:
+  source: dda57a
+  linted: zaq3lb
+  text: 最先缺了哪一步，就怀疑哪个组件
+find-the-missing-step/explorable1.caption:
+  source: 1vvjus
+  linted: wgqyye
+  text: 底部的第一个问题用 `kubectl get deployments` 回答，其余的用 `kubectl get pods -o wide`。
+find-the-missing-step/explorable1.alt:
+  source: 4nzwy5
+  linted: 6z09zt
+  text: 没有控制器管理器，变更能保存，但不会创建 Pod。没有 kubelet，Pod 能创建，也能分到节点，但不会运行。
+find-the-missing-step/explorable1.controls.stopped.label:
+  source: gmwgja
+  linted: zouea3
+  text: 已停止
+find-the-missing-step/explorable1.controls.stopped.options.1.label:
+  source: qt6kr9
+  linted: k3n7yb
+  text: 控制器管理器
+find-the-missing-step/explorable1.results.0.text:
+  source: 99yp53
+  linted: p62l1e
+  text: '**Pod 分到了节点，却没有运行**，所以该怀疑那个节点的 kubelet。'
+find-the-missing-step/explorable1.results.1.text:
+  source: eodlnt
+  linted: pw0ggz
+  text: '**变更已经保存，却没有 Pod**，所以该怀疑控制器管理器。'
 what-keeps-working:
   source: swvtm8
   linted: otysmj
@@ -384,9 +450,9 @@ what-keeps-working/explorable1.results.0.text:
   linted: y8d3e8
   text: '**变更丢失了**，即使组件已经恢复。它从未被保存，所以必须重新发送。'
 what-keeps-working/explorable1.results.1.text:
-  source: kzbgcl
-  linted: 9i3soe
-  text: '**kubectl 连不上**，所以什么都没变。'
+  source: 7mwvqo
+  linted: k1hid5
+  text: '**kubectl 连不上**，所以什么都没变。Pod 仍在为用户提供服务。'
 what-keeps-working/explorable1.results.2.text:
   source: kmvsgy
   linted: 369uhn
@@ -416,9 +482,9 @@ what-keeps-working/explorable1.results.8.text:
   linted: 23gguh
   text: '**<<desired>> 个 Pod 在处理请求**。变更已经保存，所以组件恢复后会接着处理。'
 what-keeps-working/explorable1.results.9.text:
-  source: 20l40x
-  linted: l5wjw9
-  text: '**<<desired>> 个 Pod 在处理请求**。每个组件各完成一步，但都不经手用户的请求。'
+  source: go5bjy
+  linted: 5103d1
+  text: '**<<desired>> 个 Pod 在处理请求**。各组件都完成了分内的事，但都不经手用户的请求。'
 troubleshooting:
   source: wopqog
   linted: y5dgnh

@@ -154,70 +154,14 @@ scheduler:
   source: jatssn
   linted: 8y4gn5
   text: 调度器
-checked:
-  source: zmr3d6
-  linted: l528qv
-  text: 已检查
-stored:
-  source: mpwxli
-  linted: uyk9uj
-  text: 已存储
-created:
-  source: v9yqxq
-  linted: 2mubn1
-  text: 已创建 Pod
-scheduled:
-  source: o51rz9
-  linted: bxn7vs
-  text: 已选定节点
-started:
-  source: 83j49n
-  linted: 9bvyv1
-  text: 已启动 Pod
-routed:
-  source: o2t06t
-  linted: 8r9hz6
-  text: 已添加规则
 stopped:
   source: 41fk2g
   linted: p75ldx
   text: 已停止
-restarted:
-  source: e1bed9
-  linted: sw1te4
-  text: 已恢复
-podReady:
-  source: h4k0n4
-  linted: e7y5yl
-  text: Pod 已就绪
-podFor:
-  source: bmjcwu
-  linted: 834wad
-  text: '{node} 的 Pod'
-podWithoutNode:
-  source: gyt3oo
-  linted: 5u3e9h
-  text: Pod 尚无节点
-rejected:
-  source: pns1x8
-  linted: cmw1ev
-  text: '{name}：失败'
 error:
   source: wduuq0
   linted: cw1teo
   text: 报错
-waiting:
-  source: cw7t0e
-  linted: isdgr6
-  text: '{name}：等待'
-newPod:
-  source: mudkke
-  linted: i5xvpz
-  text: 新
-gonePod:
-  source: 6vn4si
-  linted: 50pors
-  text: 已删
 users:
   source: uqksqp
   linted: 5xxp1r
@@ -282,27 +226,3 @@ atRandom:
   source: rms9id
   linted: ti57w6
   text: 随机
-stop:
-  source: y36me3
-  linted: yxwzyn
-  text: 停止 {name}
-controlPlane:
-  source: qhusvy
-  linted: 57bz9i
-  text: 控制平面
-checkedChange:
-  source: 07oynt
-  linted: dwq1m4
-  text: 已检查变更
-storedChange:
-  source: ztdgz1
-  linted: j1yh6k
-  text: 已存储变更
-runsPod:
-  source: b08znl
-  linted: 82duq7
-  text: 运行 Pod
-stopAll:
-  source: 5w8en6
-  linted: v5h201
-  text: 停止所有 {name}

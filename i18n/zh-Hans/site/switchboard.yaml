@@ -114,3 +114,131 @@ failing:
   source: retrar
   linted: htac3x
   text: 请求失败
+controlPlane:
+  source: qhusvy
+  linted: 57bz9i
+  text: 控制平面
+checked:
+  source: zmr3d6
+  linted: l528qv
+  text: 已检查
+stored:
+  source: mpwxli
+  linted: uyk9uj
+  text: 已存储
+createdSet:
+  source: gcc0pw
+  linted: 1or13s
+  text: 已建 ReplicaSet
+created:
+  source: v9yqxq
+  linted: 2mubn1
+  text: 已创建 Pod
+scheduled:
+  source: o51rz9
+  linted: bxn7vs
+  text: 已选定节点
+started:
+  source: 83j49n
+  linted: gkrxp4
+  text: 已启动
+listed:
+  source: a002uh
+  linted: jqckv3
+  text: 已登记其 IP
+routed:
+  source: o2t06t
+  linted: 8r9hz6
+  text: 已添加规则
+marked:
+  source: 6n7t0r
+  linted: rz8h5v
+  text: 标记 NotReady
+stoppedIt:
+  source: wy3564
+  linted: mgzbpd
+  text: 已将其停止
+restarted:
+  source: e1bed9
+  linted: sw1te4
+  text: 已恢复
+compared:
+  source: jp43cq
+  linted: jy4q7i
+  text: 期望 {desired}，实际 {found}
+podReady:
+  source: h4k0n4
+  linted: e7y5yl
+  text: Pod 已就绪
+podFor:
+  source: bmjcwu
+  linted: 834wad
+  text: '{node} 的 Pod'
+podWithoutNode:
+  source: gyt3oo
+  linted: 5u3e9h
+  text: Pod 尚无节点
+rejected:
+  source: pns1x8
+  linted: cmw1ev
+  text: '{name}：失败'
+waiting:
+  source: cw7t0e
+  linted: isdgr6
+  text: '{name}：等待'
+newPod:
+  source: mudkke
+  linted: i5xvpz
+  text: 新
+gonePod:
+  source: 6vn4si
+  linted: 50pors
+  text: 已删
+tooFull:
+  source: qf1s10
+  linted: 124rze
+  text: 放不下
+passes:
+  source: 2obw6c
+  linted: b940tq
+  text: 放得下
+score:
+  source: mw5ktw
+  linted: z18qu8
+  text: 得分 {score}
+lastHeartbeat:
+  source: 45hn5z
+  linted: ejogd5
+  text: 上次心跳：{seconds} 秒前
+countsAsReady:
+  source: 410jfy
+  linted: q6iu99
+  text: 就绪
+countsAsUnready:
+  source: spivni
+  linted: ticbog
+  text: 未就绪
+question.stored:
+  source: d7b6e8
+  linted: 6nypmz
+  text: 已保存？
+question.created:
+  source: vvx2l7
+  linted: w2colx
+  text: 已创建？
+question.scheduled:
+  source: yjfrs5
+  linted: r0z7ue
+  text: 有节点？
+question.started:
+  source: i2zagv
+  linted: foxstf
+  text: 在运行？
+stop:
+  source: y36me3
+  linted: yxwzyn
+  text: 停止 {name}
+stopAll:
+  source: 5w8en6
+  linted: v5h201
+  text: 停止所有 {name}

@@ -264,7 +264,7 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   queues: ["proxy", "notes", "servers", "long"],
   ranges: ["service"],
   reach: ["deployment", "places", "client", "backend"],
-  relay: ["label", "follow", "control"],
+  relay: ["label", "follow", "show", "control"],
   replicas: ["groups", "show", "marks", "axisSeconds"],
   rooms: ["pod", "files"],
   routes: ["node", "label", "icon"],

@@ -1,52 +1,41 @@
 // The token that stands for the change, and the trail that it leaves.
 import type { ReactNode } from "react";
-import { gatesText } from "../../../text/gates.ts";
+import { switchboardText } from "../../../text/switchboard.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { BADGE_KINDS, GrowingPod, Tag, tagWidth } from "../../security/gates/marks.tsx";
 import { during, mix, progress } from "../../kit/layout/motion.ts";
-import { Badge, Request } from "../../kit/shapes/shapes.tsx";
-import { leadingPart } from "../../kit/shapes/strokes.tsx";
-import { type RelayLayout, pathThrough, type RelayStation, wireTo } from "./layout.ts";
-import type { Component } from "./components.ts";
-import type { RelayPicture, RelayVisit } from "./reader.ts";
+import { Chip, chipWidth } from "../../kit/shapes/chip.tsx";
+import { Badge, placeAt, Request } from "../../kit/shapes/shapes.tsx";
+import { INK, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
+import { PodFigure } from "../switchboard/pods.tsx";
+import { type RelayLayout, type RelayStation, wireFromDoor, wireTo } from "./layout.ts";
+import type { Deed, RelayVisit } from "./model.ts";
+import { isDone, nodeOfNewPod, reaches, type RelayMoment } from "./status.ts";
 
-const TOKEN = { radius: 10, podScale: 0.72, podLevel: 0.6, kubectlGap: 22 };
-const TAG = { rise: 31, refusedRise: 34, sideGap: 18 };
-/** The token's distances from the bar at which its label has moved aside, and has come down beside it. */
-const TAG_TURN = { aside: 8, level: 48 };
-const ERROR = { kubectlGap: 21, rise: 8, headRoom: 6, textDrop: 47 };
-/** The token changes this long before the end of a visit. */
-const CHANGE_BEATS = 0.2;
-/** When an error leaves and reaches kubectl, counted from the change's arrival. */
-const REFUSAL_BEATS = { from: 0.2, to: 1.2 } as const;
+const TOKEN = { radius: 9, podRadius: 13, kubectlGap: 22 };
+/** From the token to its label, which stays above the bar while the token is on it. */
+const TAG = { gap: 16, rise: 27 };
 
-export interface RelayMoment {
-  readonly data: RelayPicture;
-  readonly layout: RelayLayout;
-  /** In beats. */
-  readonly now: number;
-}
-
-export function wasStopped({ stopped, stoppedOn }: RelayPicture, { component, node }: RelayStation): boolean {
-  return component === stopped && (node === undefined || stoppedOn.includes(node));
-}
-
-/** Every kube-proxy gets the change, but only the kubelet of the Pod's node. One that stays down misses what the others do. */
-export function visitAt(data: RelayPicture, station: RelayStation): RelayVisit | undefined {
-  const { visits, pods, restartedAt } = data;
-  const { component, node } = station;
-  if (component === "kubelet" && node !== pods.find(({ isNew }) => isNew)?.node) return undefined;
-  const visit = visits.find((one) => one.component === component);
-  const staysDown = wasStopped(data, station) && restartedAt === undefined;
-  return staysDown && visit?.outcome === "done" ? undefined : visit;
-}
+/** What the change is called after each deed. */
+const NAMES: Readonly<Partial<Record<Deed, (node: string) => string>>> = {
+  createdSet: () => "ReplicaSet",
+  created: () => switchboardText.podWithoutNode(),
+  scheduled: (node) => switchboardText.podFor({ node }),
+  started: () => switchboardText.podReady(),
+  listed: () => "EndpointSlice",
+};
 
 /** The way that the change has covered to each station of a visit. It always leads through the API server. */
 function waysOf({ data, layout, now }: RelayMoment, visit: RelayVisit): readonly (readonly Point[])[] {
   const stationsOf = (wanted: RelayVisit): readonly RelayStation[] =>
-    layout.stations.filter((station) => visitAt(data, station) === wanted);
-  const previous = data.visits.slice(0, data.visits.indexOf(visit)).flatMap(stationsOf).at(-1);
-  const from = previous?.door ?? { x: layout.kubectl.x + TOKEN.kubectlGap, y: layout.kubectl.y };
+    layout.stations.filter((station) => reaches(data, wanted, station));
+  const earlier = data.visits.slice(0, data.visits.indexOf(visit));
+  const previous = earlier.flatMap(stationsOf).at(-1)?.door ?? {
+    x: layout.kubectl.x + TOKEN.kubectlGap,
+    y: layout.kubectl.y,
+  };
+  // The result of steps that are not played is already in the API server.
+  const [inBar = previous] = wireTo(layout, previous);
+  const from = earlier.some(({ isPlayed }) => isPlayed) ? previous : inBar;
   return stationsOf(visit).map((station) => {
     const way = [...wireTo(layout, from).toReversed(), ...wireTo(layout, station.door)];
     return leadingPart(way, during(now, visit.start, visit.arrival));
@@ -55,96 +44,57 @@ function waysOf({ data, layout, now }: RelayMoment, visit: RelayVisit): readonly
 
 export function Trail(moment: RelayMoment): ReactNode {
   const { data, layout, now } = moment;
-  const ways = data.visits.filter(({ start }) => start <= now).flatMap((visit) => waysOf(moment, visit));
-  const entered = layout.stations.filter(
-    (station) => isDone(moment, station.component) && visitAt(data, station) !== undefined,
+  const played = data.visits.filter(({ isPlayed, start }) => isPlayed && start <= now);
+  const entered = layout.stations.filter((station) =>
+    played.some((visit) => reaches(data, visit, station) && isDone(moment, visit.deed)),
   );
-  const lines = [...ways, ...entered.map((station) => [station.door, station])];
-  return <path className="gates-trail" data-ink="act" d={lines.map(pathThrough).join("")} />;
-}
-
-export function isDone({ data, now }: RelayMoment, component: Component): boolean {
-  return data.visits.some(
-    (visit) => visit.component === component && visit.outcome === "done" && now >= visit.end - CHANGE_BEATS,
-  );
-}
-
-function podLabel(moment: RelayMoment): string | undefined {
-  if (isDone(moment, "kubelet")) return gatesText.podReady();
-  if (isDone(moment, "kube-scheduler"))
-    return gatesText.podFor({ node: moment.data.pods.find(({ isNew }) => isNew)?.node ?? "" });
-  return isDone(moment, "kube-controller-manager") ? gatesText.podWithoutNode() : undefined;
-}
-
-/** The change stays where it was refused, and an error returns to kubectl. */
-function Refusal({ from, to, done }: { readonly from: number; readonly to: Point; readonly done: number }): ReactNode {
-  const x = mix(from, to.x + ERROR.kubectlGap, done);
-  const y = to.y - ERROR.rise;
-  return (
-    <>
-      <path className="gates-trail" strokeDasharray="2 7" d={`M${from} ${y}H${x + ERROR.headRoom}`} />
-      <path d={`M${x} ${y}l11-6v12Z`} />
-      {done === 1 ? (
-        <text x={to.x} y={to.y + ERROR.textDrop}>
-          {gatesText.error()}
-        </text>
-      ) : null}
-    </>
-  );
+  const lines = [...played.flatMap((visit) => waysOf(moment, visit)), ...entered.map(wireFromDoor)];
+  return lines.map((points, index) => <Wire key={index} points={points} ink={INK.act} width={3} />);
 }
 
 export function Change({ label, ...moment }: RelayMoment & { readonly label: string }): ReactNode {
   const { data, layout, now } = moment;
-  const played = data.visits.filter(({ component }) => data.followed.includes(component));
+  const played = data.visits.filter(({ isPlayed }) => isPlayed);
   const visit = played.findLast(({ start }) => start <= now) ?? played[0];
-  if (visit === undefined || isDone(moment, "kube-proxy")) return null;
-  const isHeld = isHeldUp(moment, visit);
-  const isRefused = isHeld && visit.outcome === "refused";
-  const podName = podLabel(moment);
-  const name = podName ?? label;
-  // A controller is refused the Pod that it asks for, and kubectl hears nothing of that.
-  const isPodRefused = isRefused && visit.component === "kube-controller-manager";
-  const heldText = isRefused ? gatesText.rejected({ name: isPodRefused ? "Pod" : name }) : gatesText.waiting({ name });
-  const text = isHeld ? heldText : name;
-  const heldInk = isRefused ? "bad" : "wait";
-  const isPod = podName !== undefined && !isDone(moment, "kubelet");
-  const errorTravel = during(now, visit.arrival + REFUSAL_BEATS.from, visit.arrival + REFUSAL_BEATS.to);
+  if (visit === undefined || (visit === played.at(-1) && isDone(moment, visit.deed))) return null;
+  const latest = data.visits.findLast(({ deed }) => isDone(moment, deed))?.deed ?? "checked";
+  const name = NAMES[latest]?.(nodeOfNewPod(data)) ?? label;
+  const { text, tone } = tagOf(moment, visit, name);
+  const isPod = latest === "created" || latest === "scheduled";
   return waysOf(moment, visit).map((way, index) => {
     const token = way.at(-1) ?? layout.kubectl;
-    const tag = tagPlaceOf(layout, token, text, isRefused ? TAG.refusedRise : TAG.rise);
     return (
-      <g key={index} data-ink={isHeld ? heldInk : "act"}>
-        {isRefused && !isPodRefused ? <Refusal from={token.x} to={layout.kubectl} done={errorTravel} /> : null}
-        {index === 0 ? <Tag {...tag} text={text} within={layout.width} /> : null}
-        {isPod ? (
-          <GrowingPod {...token} name="" scale={TOKEN.podScale} level={TOKEN.podLevel} />
-        ) : (
-          <Request {...token} radius={TOKEN.radius} />
-        )}
-        {isHeld && <Badge {...token} kind={BADGE_KINDS[heldInk]} scale={isPod ? 0.9 : 1.2} />}
+      <g key={index}>
+        {index === 0 && <Chip {...tagPlaceOf(layout, token, text)} text={text} tone={tone} />}
+        <g transform={placeAt(token)}>
+          {isPod && <PodFigure stage="unscheduled" radius={TOKEN.podRadius} />}
+          {!isPod && tone === "act" && <Request x={0} y={0} radius={TOKEN.radius} color={INK.act} />}
+          {!isPod && tone !== "act" && <Badge x={0} y={0} kind={tone === "bad" ? "cross" : "pause"} />}
+        </g>
       </g>
     );
   });
 }
 
-function isHeldUp({ data, now }: RelayMoment, { component, arrival, outcome }: RelayVisit): boolean {
-  const awaitsRestart = component === data.stopped && now < (data.restartedAt ?? 0);
-  return now >= arrival && (outcome !== "done" || awaitsRestart);
+function tagOf(
+  { data: { outage }, now }: RelayMoment,
+  { component, deed, arrival, end, outcome }: RelayVisit,
+  name: string,
+): { readonly text: string; readonly tone: "act" | "wait" | "bad" } {
+  const isAway = component === outage?.component && now < (outage.until ?? -Infinity);
+  const isHeld = isAway ? now >= arrival : outcome !== "done" && now >= end;
+  if (!isHeld) return { text: name, tone: "act" };
+  // A controller is refused the Pod that it asks for, and not the change.
+  if (outcome === "refused")
+    return { text: switchboardText.rejected({ name: deed === "created" ? "Pod" : name }), tone: "bad" };
+  return { text: switchboardText.waiting({ name }), tone: "wait" };
 }
 
-/** The label is above the token on the bar, and beside it on a wire. */
-function tagPlaceOf(
-  { kubectl, width, isNarrow, controlPlane }: RelayLayout,
-  token: Point,
-  text: string,
-  rise: number,
-): Point {
-  const depth = token.y - kubectl.y;
-  const inward = token.x > width / 2 ? -1 : 1;
-  // The small layout has its two deciders close together, so the label goes outside them if there is room.
-  const side = depth < 0 && !isNarrow && controlPlane === undefined ? -inward : inward;
+function tagPlaceOf({ kubectl, width }: RelayLayout, token: Point, text: string): Point {
+  const half = chipWidth(text) / 2;
+  const side = token.x + TAG.gap + 2 * half < width ? 1 : -1;
   return {
-    x: token.x + progress(Math.abs(depth), 0, TAG_TURN.aside) * side * (tagWidth(text) / 2 + TAG.sideGap),
-    y: mix(Math.min(token.y, kubectl.y - rise), token.y, progress(depth, TAG_TURN.aside, TAG_TURN.level)),
+    x: token.x + side * (half + TAG.gap),
+    y: mix(Math.min(token.y, kubectl.y - TAG.rise), token.y, progress(token.y - kubectl.y, 0, TAG.rise)),
   };
 }

@@ -1,9 +1,24 @@
-// The API server is a bar. The deciding components are above it, and the nodes below.
+// The places are those of a level's switchboard, but the rows are only as high as what the figure shows.
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
-import { NARROW_WIDTH } from "../../security/gates/marks.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
 import { columnsOf } from "../../kit/layout/seats.ts";
-import type { Component } from "./components.ts";
-import type { RelayPicture } from "./reader.ts";
+import type { Component } from "../switchboard/components.ts";
+import { CLIENT_WIDTH } from "../switchboard/layout.ts";
+import type { RelayNode, RelayPicture, RelayPod } from "./model.ts";
+
+export interface RelayLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly kubectl: Point;
+  /** The lines of text between the name and the robot of a component of the control plane. */
+  readonly noteLines: number;
+  readonly controlPlane: Box;
+  readonly bar: Box;
+  readonly stations: readonly RelayStation[];
+  readonly trays: readonly RelayTray[];
+  /** The row below the nodes, for the users or the questions. */
+  readonly street: Box;
+}
 
 export interface RelayStation extends Point {
   readonly component: Component;
@@ -12,113 +27,129 @@ export interface RelayStation extends Point {
   readonly node?: string;
 }
 
-interface Tray extends Box {
-  readonly name: string;
+export interface RelayTray extends Box {
+  readonly node: RelayNode;
+  /** Whether its stalls are below the robots, for lack of room between them. */
+  readonly isStacked: boolean;
+  readonly kubelet: Point;
+  readonly runtime: Point;
+  readonly seats: readonly RelaySeat[];
 }
 
-export interface RelayLayout {
-  readonly width: number;
-  readonly height: number;
-  readonly isNarrow: boolean;
-  readonly kubectl: Point;
-  readonly bar: Box;
-  readonly stations: readonly RelayStation[];
-  readonly trays: readonly Tray[];
-  readonly pods: readonly (Point & RelayPicture["pods"][number])[];
-  readonly users: Point | undefined;
-  /** Only the large layout has room for it. */
-  readonly controlPlane?: Box;
+/** A stall, for a Pod that is there or wanted. */
+export interface RelaySeat extends Point {
+  readonly pod: RelayPod | undefined;
+  readonly radius: number;
 }
 
-export const KUBECTL_X = 26;
-export const USERS_X = 70;
-/** From the API server's door to its bar. */
-export const DOOR_GAP = 10;
-/** Room for an outline at the edge of the drawing. */
-export const BORDER = 1;
-const BAR = { y: 42, yBelowDeciders: 92, margin: 80, rise: 15, height: 50, wireInset: 10 };
-/** The insets are from the right edge. */
-const ETCD = { inset: 37, doorInset: 69, captionHeight: 56 };
-const DECIDER = { y: 24, doorY: 61 };
-/** The kubelet and kube-proxy, from the top of their tray. */
-const AGENT = { drop: 6, doorRise: 28 };
-const USERS = { drop: 15, height: 32 };
-const WIDE = { trayDrop: 80, deciderOffset: 64, agentPitch: 94, agentShift: 0, podPitch: 60, podShift: 0 };
-const NARROW = { trayDrop: 104, deciderOffset: 34, agentPitch: 82, agentShift: -4, podPitch: 46, podShift: 8 };
-const TRAY = { gap: 10, spaciousFrom: 455 };
-/** Within a spacious tray, the Pods are beside the agents. In any other, they are below them, in the middle. */
-const SPACIOUS = { height: 76, agentsX: 170, podsX: 310, podsY: 40 };
-const STACKED = { height: 116, podsY: 88 };
+/** Of a robot. */
+export const RADIUS = 18;
+export const MANIFESTS_HEIGHT = 54;
+const NAME_HEIGHT = 21;
+/** Between the bar and the robots on either side. The change waits in its middle. */
+const DOOR_HEIGHT = 27;
+const BAR = { height: 28, inset: 8, wireInset: 12 };
+const STREET = { gap: 5, height: 26 };
+const WIDTHS = { kubelet: 60, neighbor: 78, stall: 46, stallMax: 84, nodeName: 60 };
+/** From the top of a tray. In a narrow one, the stalls are stacked below the robots. */
+const TRAY = { robot: RADIUS + 5, seat: 50, height: 92, stackedSeat: 108, stackedHeight: 132 };
+const EXTRA_LINES = { cpus: 2.8, heartbeats: 1.2 } as const;
+const COLUMNS: readonly Component[] = ["kube-scheduler", "kube-controller-manager", "etcd"];
 
-export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width: number): RelayLayout {
-  const isNarrow = width < NARROW_WIDTH;
-  const hasDeciders = followed.includes("kube-scheduler");
+export function layoutOf(data: RelayPicture, width: number): RelayLayout {
+  const { show, phases, hasEtcd } = data;
   const hasTraffic = phases.some(({ requests }) => requests.length > 0);
-  const hasNodes = hasTraffic || followed.includes("kubelet");
-  const { trayDrop, deciderOffset, agentPitch, agentShift, podPitch, podShift } = isNarrow ? NARROW : WIDE;
-  const y = hasDeciders ? BAR.yBelowDeciders : BAR.y;
-  const bar = { x: BAR.margin, y: y - BAR.rise, width: width - 2 * BAR.margin, height: BAR.height };
-
-  const interior = interiorOf((width - 2 * BORDER + TRAY.gap) / nodes.length - TRAY.gap);
-  const trayRow = { y: y + trayDrop, width, height: interior.height };
-  const trays = hasNodes ? traysOf(nodes, trayRow, TRAY.gap) : [];
-  const agents: readonly Component[] = hasTraffic ? ["kubelet", "kube-proxy"] : ["kubelet"];
-  const agentsOn = (tray: Tray): readonly RelayStation[] =>
-    agents.map((component, index) => {
-      const x = tray.x + interior.agentsX + (index - (agents.length - 1) / 2) * agentPitch + agentShift;
-      return { component, node: tray.name, x, y: tray.y + AGENT.drop, door: { x, y: tray.y - AGENT.doorRise } };
+  // The controller manager has a line for each of its deeds, whether or not the change gets that far.
+  const noteLines = 1 + Number(hasTraffic || show === "watches" || show === "count");
+  const robotY = (show === "manifests" ? MANIFESTS_HEIGHT : 0) + NAME_HEIGHT + noteLines * LINE + RADIUS;
+  const bar = {
+    x: CLIENT_WIDTH + BAR.inset,
+    y: robotY + RADIUS + DOOR_HEIGHT,
+    width: width - CLIENT_WIDTH - 2 * BAR.inset - 1,
+    height: BAR.height,
+  };
+  const y = bar.y + bar.height / 2;
+  const controlPlane = { x: CLIENT_WIDTH, y: 1, width: width - CLIENT_WIDTH - 1, height: bar.y + bar.height + 5 };
+  const floorY = bar.y + bar.height + DOOR_HEIGHT + 1;
+  const trays = traysOf(data, { x: 1, y: floorY, width: width - 2 }, hasTraffic || show === "runtime");
+  const deciders = COLUMNS.map((component, index): RelayStation => {
+    const x = controlPlane.x + (controlPlane.width * (index + 0.5)) / COLUMNS.length;
+    return { component, x, y: robotY, door: { x, y: bar.y - DOOR_HEIGHT / 2 } };
+  });
+  const agents = trays.flatMap((tray): readonly RelayStation[] => {
+    const at = (component: Component, x: number): RelayStation => ({
+      component,
+      node: tray.node.name,
+      x,
+      y: tray.kubelet.y,
+      door: { x: clamp(x, bar.x + BAR.wireInset, bar.x + bar.width - BAR.wireInset), y: floorY - DOOR_HEIGHT / 2 + 1 },
     });
-  const bottom = hasNodes ? trayRow.y + trayRow.height : y + ETCD.captionHeight;
+    return [at("kubelet", tray.kubelet.x), ...(hasTraffic ? [at("kube-proxy", rightPlaceOn(tray))] : [])];
+  });
+  const bottom = floorY + (trays[0]?.height ?? 0);
+  const street = { x: 1, y: bottom + STREET.gap, width: width - 2, height: STREET.height };
   return {
     width,
-    height: bottom + (hasTraffic ? USERS.height : 2 * BORDER),
-    isNarrow,
-    kubectl: { x: KUBECTL_X, y },
+    height: (hasTraffic || show === "questions" ? street.y + street.height : bottom) + 1,
+    kubectl: { x: CLIENT_WIDTH / 2 - 2, y },
+    noteLines,
+    controlPlane,
     bar,
     stations: [
-      { component: "kube-apiserver", x: width / 2, y, door: { x: bar.x - DOOR_GAP, y } },
-      { component: "etcd", x: width - ETCD.inset, y, door: { x: width - ETCD.doorInset, y } },
-      ...(hasDeciders ? decidersAround(width / 2, deciderOffset) : []),
-      ...trays.flatMap(agentsOn),
+      { component: "kube-apiserver", x: bar.x + RADIUS, y, door: { x: bar.x - 13, y } },
+      ...deciders.filter(({ component }) => hasEtcd || component !== "etcd"),
+      ...agents,
     ],
     trays,
-    pods: trays.flatMap((tray) => podsOn(tray, pods, { x: interior.podsX + podShift, y: interior.podsY }, podPitch)),
-    users: hasTraffic ? { x: USERS_X, y: bottom + USERS.drop } : undefined,
+    street,
   };
 }
 
-function interiorOf(trayWidth: number): typeof SPACIOUS {
-  return trayWidth >= TRAY.spaciousFrom ? SPACIOUS : { ...STACKED, agentsX: trayWidth / 2, podsX: trayWidth / 2 };
+function rightPlaceOn({ x, width }: Box): number {
+  return x + width - Math.max(WIDTHS.neighbor / 2 + 2, width / 8);
 }
 
-function decidersAround(middle: number, offset: number): readonly RelayStation[] {
-  const at = (component: Component, x: number): RelayStation => ({
-    component,
-    x,
-    y: DECIDER.y,
-    door: { x, y: DECIDER.doorY },
+/** The kubelet's neighbor is kube-proxy or the container runtime. */
+function traysOf(data: RelayPicture, floor: Omit<Box, "height">, hasNeighbor: boolean): readonly RelayTray[] {
+  const { nodes, show } = data;
+  const boxes = columnsOf({ ...floor, height: 0 }, nodes.length, 6);
+  const agentsWidth = WIDTHS.kubelet + (hasNeighbor ? WIDTHS.neighbor : 0);
+  const isStacked = hasNeighbor && agentsWidth + 2 * WIDTHS.stall > (boxes[0]?.width ?? 0);
+  const extraHeight = show === "cpus" || show === "heartbeats" ? EXTRA_LINES[show] * LINE : 0;
+  return nodes.map((node, index) => {
+    const box = { ...floor, ...boxes[index], height: (isStacked ? TRAY.stackedHeight : TRAY.height) + extraHeight };
+    const kubelet = { x: box.x + Math.max(WIDTHS.kubelet / 2 + 1, box.width / 7.4), y: box.y + TRAY.robot };
+    const afterKubelet = kubelet.x + WIDTHS.kubelet / 2;
+    const runtime = { x: isStacked ? rightPlaceOn(box) : afterKubelet + WIDTHS.neighbor * 0.6, y: kubelet.y };
+    const isInRow = hasNeighbor && !isStacked;
+    const left = isStacked
+      ? box.x + WIDTHS.nodeName
+      : afterKubelet + (isInRow && show === "runtime" ? WIDTHS.neighbor : 0);
+    const right = isInRow && show !== "runtime" ? rightPlaceOn(box) - WIDTHS.neighbor / 2 : box.x + box.width - 2;
+    const row = { x: (left + right) / 2, y: box.y + (isStacked ? TRAY.stackedSeat : TRAY.seat), width: right - left };
+    return { ...box, node, isStacked, kubelet, runtime, seats: seatsOf(podsOn(data, node), row) };
   });
-  return [at("kube-controller-manager", middle - offset), at("kube-scheduler", middle + offset)];
 }
 
-export function traysOf(nodes: readonly string[], row: Omit<Box, "x">, gap: number): readonly Tray[] {
-  const boxes = columnsOf({ ...row, x: BORDER, width: row.width - 2 * BORDER }, nodes.length, gap);
-  return boxes.map((box, index) => ({ ...box, name: nodes[index] ?? "" }));
+/** Every node has a stall. On the only node, a Pod that never gets there has one too. */
+function podsOn({ pods, nodes }: RelayPicture, { name }: RelayNode): readonly (RelayPod | undefined)[] {
+  const own = pods.filter(({ node }) => node === name);
+  const isMissing = nodes.length === 1 && !own.some(({ isNew }) => isNew);
+  return isMissing || own.length === 0 ? [...own, undefined] : own;
 }
 
-/** A node's Pods in a row. `first` is measured from the tray's corner. */
-export function podsOn(tray: Tray, pods: RelayPicture["pods"], first: Point, pitch: number): RelayLayout["pods"] {
-  const own = pods.filter(({ node }) => node === tray.name);
-  return own.map((pod, index) => ({ ...pod, x: tray.x + first.x + index * pitch, y: tray.y + first.y }));
+function seatsOf(pods: readonly (RelayPod | undefined)[], row: Omit<Box, "height">): readonly RelaySeat[] {
+  const pitch = Math.min(WIDTHS.stallMax, row.width / pods.length);
+  const radius = Math.min(RADIUS, pitch / 2.75);
+  return pods.map((pod, index) => ({ pod, radius, x: row.x + (index - (pods.length - 1) / 2) * pitch, y: row.y }));
 }
 
-/** The wire from the middle of the bar's height to a point. It bends if the point is beyond the bar's end. */
-export function wireTo({ bar, kubectl: { y } }: RelayLayout, point: Point): readonly Point[] {
-  if (point.y === y) return [point];
-  const x = clamp(point.x, bar.x + BAR.wireInset, bar.x + bar.width - BAR.wireInset);
-  return [{ x, y }, { x, y: point.y }, point];
+/** The wire from the middle of the bar's height to a door. */
+export function wireTo({ kubectl: { y } }: RelayLayout, door: Point): readonly Point[] {
+  return [{ x: door.x, y }, door];
 }
 
-export function pathThrough(points: readonly Point[]): string {
-  return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(" ")}`;
+/** The rest of the wire, which bends if the robot is beyond the bar's end. */
+export function wireFromDoor({ door, x, y }: RelayStation): readonly Point[] {
+  return [door, { x, y: door.y }, { x, y }];
 }

@@ -1,46 +1,59 @@
-// What a component has done with the change so far.
-import { gatesText } from "../../../text/gates.ts";
-import { during } from "../../kit/layout/motion.ts";
-import { type RelayMoment, visitAt, wasStopped } from "./change.tsx";
-import type { RelayStation } from "./layout.ts";
-import type { Component } from "./components.ts";
+// What has happened by the displayed time.
+import type { RelayLayout, RelayStation } from "./layout.ts";
+import type { Deed, RelayPhase, RelayPicture, RelayVisit } from "./model.ts";
 
-/** Each component's name, and what it has done once the change has passed. */
-const WORDS: Readonly<Record<Component, () => readonly [string, string]>> = {
-  "kube-apiserver": () => [gatesText.apiServer(), gatesText.checked()],
-  etcd: () => ["etcd", gatesText.stored()],
-  "kube-controller-manager": () => [gatesText.controllers(), gatesText.created()],
-  "kube-scheduler": () => [gatesText.scheduler(), gatesText.scheduled()],
-  kubelet: () => ["kubelet", gatesText.started()],
-  "kube-proxy": () => ["kube-proxy", gatesText.routed()],
-};
-
-/** A component lights up during the last part of its visit. */
-const FINISH_BEATS = 0.25;
-
-export interface Status {
-  readonly name: string;
-  readonly deed: string;
-  /** The progress of its step, from 0 to 1. */
-  readonly done: number;
-  readonly isStopped: boolean;
-  readonly isBack: boolean;
-  /** Empty unless it was stopped. */
-  readonly outage: string;
+export interface RelayMoment {
+  readonly data: RelayPicture;
+  readonly layout: RelayLayout;
+  /** In beats. */
+  readonly now: number;
 }
 
-export function statusOf({ data, now }: RelayMoment, station: RelayStation): Status {
-  const visit = visitAt(data, station);
-  const isStopped = wasStopped(data, station) && now < (data.restartedAt ?? Infinity);
-  const isBack = wasStopped(data, station) && !isStopped;
-  const [name, deed] = WORDS[station.component]();
-  const backText = isBack ? gatesText.restarted() : "";
+interface Status {
+  readonly isStopped: boolean;
+  readonly isBack: boolean;
+  /** The steps that it has done. */
+  readonly done: readonly RelayVisit[];
+}
+
+/** A step's result shows this long before the change moves on. */
+export const RESULT_BEATS = 0.25;
+
+export function statusOf(moment: RelayMoment, station: RelayStation): Status {
+  const { data, now } = moment;
+  const { from = Infinity, until = Infinity } = (wasStopped(data, station) && data.outage) || {};
   return {
-    name,
-    deed,
-    done: visit?.outcome === "done" ? during(now, visit.end - FINISH_BEATS, visit.end) : 0,
-    isStopped,
-    isBack,
-    outage: isStopped ? gatesText.stopped() : backText,
+    isStopped: from <= now && now < until,
+    isBack: now >= until,
+    done: data.visits.filter((visit) => reaches(data, visit, station) && isDone(moment, visit.deed)),
   };
+}
+
+function wasStopped({ outage }: RelayPicture, { component, node }: RelayStation): boolean {
+  return component === outage?.component && (node === undefined || outage.nodes.includes(node));
+}
+
+/** Every kube-proxy gets the change, but only the kubelet of the Pod's node. One that stays down misses what the others do. */
+export function reaches(data: RelayPicture, visit: RelayVisit, station: RelayStation): boolean {
+  if (visit.component !== station.component) return false;
+  if (visit.component === "kubelet" && station.node !== nodeOfNewPod(data)) return false;
+  const staysDown = wasStopped(data, station) && data.outage?.until === undefined;
+  return !staysDown || visit.outcome !== "done";
+}
+
+export function nodeOfNewPod({ pods }: RelayPicture): string {
+  return pods.find(({ isNew }) => isNew)?.node ?? "";
+}
+
+export function visitFor({ data }: RelayMoment, deed: Deed): RelayVisit | undefined {
+  return data.visits.find((visit) => visit.deed === deed);
+}
+
+export function isDone(moment: RelayMoment, deed: Deed): boolean {
+  const visit = visitFor(moment, deed);
+  return visit?.outcome === "done" && moment.now >= visit.end - (visit.isPlayed ? RESULT_BEATS : 0);
+}
+
+export function phaseAt({ phases }: RelayPicture, beat: number): RelayPhase | undefined {
+  return phases.findLast(({ start }) => start <= beat);
 }

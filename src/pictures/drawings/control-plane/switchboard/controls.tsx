@@ -6,7 +6,7 @@ import { BUTTON, Clickable, type Clicks } from "../../kit/controls/clickable.tsx
 import { around } from "../../kit/layout/seats.ts";
 import { Badge, placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 import type { SwitchboardScene } from "./layout.ts";
 
 /** Each kind is stopped in its own way. */

@@ -10,14 +10,14 @@ import { LINE, widthOf } from "../../kit/layout/fit.ts";
 import { NodeTray } from "../../kit/cluster/node-tray.tsx";
 import { chipWidth } from "../../kit/shapes/chip.tsx";
 import { GoalOutline, WANTED_STYLE, WON_STYLE } from "../../kit/shapes/goal.tsx";
-import { Laptop } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
-import { Robot } from "../relay/robot.tsx";
+import { Robot } from "./robot.tsx";
 import { BoardControls } from "./controls.tsx";
 import { GoalLabels, Turns } from "./goal-marks.tsx";
 import { placeGoals } from "./goals.ts";
 import { layOut, type SwitchboardScene, type SwitchboardStation, workerOf } from "./layout.ts";
 import { Links } from "./links.tsx";
+import { Bar, Kubectl } from "./parts.tsx";
 import { BoardPods, CpuSlots } from "./pods.tsx";
 import type { Switchboard } from "./model.ts";
 import { Customers, Stall } from "./shop.tsx";
@@ -48,7 +48,7 @@ export function Drawing({
           {goals.map(({ box, isMet }) => (
             <GoalOutline key={`${box.x} ${box.y}`} box={box} isMet={isMet} />
           ))}
-          {layout.isFlat ? null : <Client {...scene} />}
+          {layout.isFlat ? null : <Kubectl {...layout.kubectl} />}
           {board.routes === undefined ? null : (
             <Customers {...scene} isInGoal={goals.some(({ place }) => place === "users")} />
           )}
@@ -132,24 +132,7 @@ function Machines({
           />
         ))}
       </g>
-      <rect
-        {...bar}
-        rx={10}
-        fill={isApiUp ? "var(--act-soft)" : "var(--sunken)"}
-        stroke={INK.edge}
-        strokeDasharray={isApiUp ? undefined : "4 4"}
-      />
-    </>
-  );
-}
-
-function Client({ layout: { kubectl } }: SwitchboardScene): ReactNode {
-  return (
-    <>
-      <Laptop {...kubectl} scale={0.75} />
-      <Label x={kubectl.x} y={kubectl.y + 22} font="bold">
-        kubectl
-      </Label>
+      <Bar box={bar} isUp={isApiUp} />
     </>
   );
 }

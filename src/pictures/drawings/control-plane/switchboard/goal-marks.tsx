@@ -5,7 +5,7 @@ import { LINE } from "../../kit/layout/fit.ts";
 import { around } from "../../kit/layout/seats.ts";
 import { GoalBadge, GoalLabel, GoalOutline } from "../../kit/shapes/goal.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
-import { Robot } from "../relay/robot.tsx";
+import { Robot } from "./robot.tsx";
 import type { SwitchboardGoal } from "./goals.ts";
 import { CLIENT_WIDTH, type SwitchboardScene } from "./layout.ts";
 

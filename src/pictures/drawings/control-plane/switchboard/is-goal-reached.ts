@@ -1,7 +1,7 @@
 // Decides whether the cluster is in the state that the switchboard drawing's option `goal` names. This only tells
 // whether the picture shows trouble. The lab's checks decide the grade.
 import type { RelayView } from "@workbook/engine";
-import { COMPONENTS } from "../relay/components.ts";
+import { COMPONENTS } from "./components.ts";
 import type { Switchboard } from "./model.ts";
 import { serviceStateOf } from "./read-service.ts";
 

@@ -10,7 +10,10 @@ import type { SwitchboardScene } from "./layout.ts";
 import type { ObjectLink } from "./model.ts";
 
 /** kubectl's own short names, for a narrow picture. */
-const SHORT_NAMES: Readonly<Partial<Record<ObjectLink["name"], string>>> = { Deployment: "deploy", ReplicaSet: "rs" };
+export const SHORT_NAMES: Readonly<Partial<Record<ObjectLink["name"], string>>> = {
+  Deployment: "deploy",
+  ReplicaSet: "rs",
+};
 /** Goals' outlines need more room between them than chips. */
 const GAPS = { chips: 8, goals: 14 };
 const HEIGHT = 18;

@@ -2,7 +2,7 @@
 // those components, the Pods of one application, and the requests to its Service.
 import type { RelayView } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 
 /** The lab's `picture`, whose fields labs/format/pictures/cluster/switchboard.ts describes. */
 export type SwitchboardOptions = PictureOptions["switchboard"];

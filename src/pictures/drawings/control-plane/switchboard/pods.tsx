@@ -82,7 +82,7 @@ function travelAlong(way: readonly Point[]): CSSProperties {
   return { ...Object.fromEntries(legs), translate: stops.at(-1) };
 }
 
-function PodFigure({ stage, radius }: Pick<SwitchboardPod, "stage"> & { readonly radius: number }): ReactNode {
+export function PodFigure({ stage, radius }: Pick<SwitchboardPod, "stage"> & { readonly radius: number }): ReactNode {
   const [look, mood, ink] = LOOKS[stage];
   return (
     <>

@@ -1,7 +1,7 @@
 // Lists the components of Kubernetes that the switchboard drawing shows, and whether each of them runs.
 import { type RelayView, viewFacts } from "@workbook/engine";
 import type { PictureRun } from "../../contract.ts";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 import type { DrawnComponent, SwitchboardOptions } from "./model.ts";
 
 /** In the order in which they are drawn. */

@@ -2,7 +2,7 @@
 // of the control plane. Their picture withholds the answer until the learner has called the Service.
 import { type RelayView, trace, type World } from "@workbook/engine";
 import type { PictureRun } from "../../contract.ts";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 import type { Switchboard } from "./model.ts";
 
 /** The engine's summaries of the cluster, when the lab began and at present. */

@@ -2,7 +2,7 @@
 // components run, how far each Pod of one application has come, and whether requests to its Service are served.
 import { objectAt, objectsIn, type RelayView, type Stored, trace, viewFacts, type World } from "@workbook/engine";
 import type { PictureResult, PictureRun, Reader } from "../../contract.ts";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 import { isGoalReached } from "./is-goal-reached.ts";
 import type { Switchboard, SwitchboardOptions } from "./model.ts";
 import { hideStates, listComponents, stateOf } from "./read-components.ts";

@@ -9,8 +9,8 @@ import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { glazeOf, Teapot } from "../raft/key-figures.tsx";
 import { FACE_SIZE, type SwitchboardScene, type SwitchboardSeat } from "./layout.ts";
+import { StallFront } from "./parts.tsx";
 
-const STRIPES = [-25, -15, -5, 5, 15];
 /** A flat picture has room for a sign above a stall that is this far down. */
 const FLAT_SIGN_FROM = 130;
 const OUTLINE_ROOM = 6;
@@ -26,18 +26,9 @@ const MOTIONS = {
 /** The stall shows what is true, and the sign above it what kubectl says. */
 export function Stall(props: SwitchboardScene & { readonly seat: SwitchboardSeat }): ReactNode {
   const { seat, layout } = props;
-  const isOpen = seat.pod?.stage === "running";
-  const stripe = isOpen ? glazeOf(0) : INK.edge;
   return (
     <>
-      <g className="switchboard-stall" transform={placeAt(seat, seat.radius / 19)} strokeWidth={2}>
-        <path d="M-22-24V19H22V-24" fill={isOpen ? "#ffe9ad" : "var(--line)"} stroke={stripe} />
-        {!isOpen && <path d="M-22-13h44m0 8h-44m0 8h44m0 8h-44" stroke={stripe} strokeWidth={0.6} />}
-        {STRIPES.map((left, index) => (
-          <path key={left} d={`M${left} -32h10v8a5 5 0 0 1-10 0Z`} fill={index % 2 === 0 ? stripe : "#f6e3cd"} />
-        ))}
-        <path d="M-25 19H25" stroke={stripe} strokeWidth={3} />
-      </g>
+      <StallFront {...seat} isOpen={seat.pod?.stage === "running"} />
       {layout.isFlat && (seat.y < FLAT_SIGN_FROM || layout.trays.length > 1) ? null : <Sign {...props} />}
     </>
   );

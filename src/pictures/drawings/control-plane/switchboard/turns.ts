@@ -1,7 +1,7 @@
 // Lists the turns for a level in which the learner starts a Pod by running the controller manager, the scheduler and
 // the kubelet one at a time. A turn is a period in which exactly one of the three runs.
 import { trace, type TraceLine, viewFacts, type World } from "@workbook/engine";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 
 /** A component, with the name under which the trace, which is the simulation's log, records its starts and stops. */
 interface TracedComponent {

@@ -1,6 +1,6 @@
 import { gatesText } from "../../../text/gates.ts";
 import { switchboardText } from "../../../text/switchboard.ts";
-import type { Component } from "../relay/components.ts";
+import type { Component } from "./components.ts";
 import { countTurns } from "./goals.ts";
 import { workerOf } from "./layout.ts";
 import type { DrawnComponent, Switchboard } from "./model.ts";
@@ -14,7 +14,10 @@ const WORDS: Readonly<Record<Component, () => readonly [name: string, job: strin
   "kube-proxy": () => ["kube-proxy", switchboardText.routes()],
 };
 
-export function captionOf({ name, state }: DrawnComponent): readonly [name: string, note: string] {
+export function captionOf({
+  name,
+  state,
+}: Pick<DrawnComponent, "name" | "state">): readonly [name: string, note: string] {
   const [title, job] = WORDS[name]();
   const notes = { up: job, unknown: job, down: gatesText.stopped(), due: switchboardText.due() };
   return [title, notes[state]];

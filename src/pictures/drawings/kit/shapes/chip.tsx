@@ -4,7 +4,7 @@ import type { Box, Point } from "../../../views/geometry.ts";
 import { fitTightly, LINE, widthOf, wrapTightly } from "../layout/fit.ts";
 import { INK, Label } from "./strokes.tsx";
 
-export type Tone = "plain" | "quiet" | "dark" | "act" | "good" | "bad" | "alarm";
+export type Tone = "plain" | "quiet" | "dark" | "act" | "good" | "wait" | "bad" | "alarm";
 
 const TONES: Readonly<Record<Tone, Readonly<Record<"fill" | "edge" | "ink", string>>>> = {
   plain: { fill: INK.paper, edge: INK.edge, ink: INK.plain },
@@ -12,6 +12,7 @@ const TONES: Readonly<Record<Tone, Readonly<Record<"fill" | "edge" | "ink", stri
   dark: { fill: INK.plain, edge: INK.plain, ink: INK.paper },
   act: { fill: INK.act, edge: INK.act, ink: "var(--on-act)" },
   good: { fill: "var(--good-soft)", edge: INK.good, ink: INK.good },
+  wait: { fill: "var(--wait-soft)", edge: INK.wait, ink: INK.wait },
   bad: { fill: "var(--bad-soft)", edge: INK.bad, ink: INK.bad },
   alarm: { fill: INK.bad, edge: INK.bad, ink: INK.paper },
 };

@@ -1,4 +1,4 @@
-// The small shapes of the Gates and Relay drawings. Each takes its color from the nearest `data-ink`.
+// The small shapes of the Gates drawing. Each takes its color from the nearest `data-ink`.
 import type { ReactNode } from "react";
 import { clamp, type Point } from "../../../views/geometry.ts";
 import { Laptop, placeAt, Pod } from "../../kit/shapes/shapes.tsx";
@@ -24,8 +24,6 @@ export function Icon({
   if (name === "laptop") return <Laptop {...point} scale={scale * LAPTOP_SCALE} />;
   return <path className="gates-icon" d={ICONS[name]} transform={placeAt(point, scale)} />;
 }
-
-export const BADGE_KINDS = { good: "check", bad: "cross", wait: "pause" } as const;
 
 interface PodProps extends Point {
   readonly name: string;

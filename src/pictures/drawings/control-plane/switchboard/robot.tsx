@@ -15,7 +15,7 @@ interface Props extends Point {
 
 /** The paths are drawn for this radius. */
 const RADIUS = 20;
-const PAINTS: Readonly<Record<Component, string>> = {
+export const PAINTS: Readonly<Record<Component, string>> = {
   "kube-apiserver": "#5b82e8",
   etcd: "#3a9fd0",
   "kube-controller-manager": "#e2843c",
