@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { overridesIn, queryOf, settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
 import { sliderOf, valueAfterKey } from "../../src/pictures/drawings/kit/controls/slider.ts";
-import { isFittedAfter } from "../../src/pictures/drawings/network/plugging/loose-part.tsx";
+import { isFittedAfter } from "../../src/pictures/drawings/network/plugboard/loose-part.tsx";
 import { specs } from "./play.ts";
 
 test("a grip sets only the values that its slider has", () => {

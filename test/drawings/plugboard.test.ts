@@ -4,12 +4,14 @@ import { stageStarter } from "../../labs/grading/stage.ts";
 import { placeGoals } from "../../src/pictures/drawings/network/plugboard/goal-places.ts";
 import { isGoalReached } from "../../src/pictures/drawings/network/plugboard/is-goal-reached.ts";
 import { layOut, wayBetween } from "../../src/pictures/drawings/network/plugboard/layout.ts";
-import type { Plugboard } from "../../src/pictures/drawings/network/plugboard/model.ts";
+import { leaksOf, type Plugboard, targetsOf } from "../../src/pictures/drawings/network/plugboard/model.ts";
+import { forPresentStep } from "../../src/pictures/drawings/network/plugboard/present-step.ts";
 import { statusLinesOf } from "../../src/pictures/drawings/network/plugboard/status.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { drawnAfter, sightingOf } from "../labs/drawn-after.ts";
 import { inlineLab } from "../labs/inline-lab.ts";
 import { loadLab } from "../labs/load.ts";
+import { run as runFigure } from "./play.ts";
 
 const { lab } = loadLab("cni/break-add-and-del");
 const ipam = { type: "host-local", subnet: "10.244.0.0/24", rangeStart: "10.244.0.2", rangeEnd: "10.244.0.2" };
@@ -198,11 +200,83 @@ test("a third node is reached through the router, and each branch shows its rout
     ["lost", "router", "10.244.1.2"],
   ]);
   expect(after(ROUTES).junction?.branches).toMatchObject({
-    home: { pods: ["web-1"], route: { via: "192.168.64.3" }, routedInto: undefined },
-    far: { pods: ["web-2"], routedInto: "flannel.1", tunnelEnd: { address: "10.244.2.0" } },
+    home: { pods: ["web-1"], route: { via: "192.168.64.3", tunnel: undefined } },
+    far: { pods: ["web-2"], route: { tunnel: "flannel.1" }, tunnelEnd: { address: "10.244.2.0" } },
   });
+  const { nodes, junction, pods } = after(ROUTES);
+  expect([nodes.home.subnet, nodes.away.subnet, junction?.far.subnet]).toEqual([
+    "192.168.64.0/24",
+    "192.168.64.0/24",
+    "192.168.70.0/24",
+  ]);
+  expect(pods.map(({ ping }) => ping?.wrapper)).toEqual([
+    undefined,
+    { source: "192.168.64.4", destination: "192.168.70.3" },
+  ]);
   expect(endsOf(after(`${ROUTES}; ssh worker-2 iptables -t nat -A POSTROUTING -o eth0 -j MASQUERADE`))).toEqual([
     ["replied", "pod", "192.168.64.4"],
     ["replied", "pod", "10.244.1.2"],
   ]);
+});
+
+test.each([
+  ["true", ["routes"]],
+  ["ssh worker-1 crictl pods", ["routes", "files", "sandboxes"]],
+  ["ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.7", ["files", "sandboxes"]],
+])("after %s, the finale draws %j", (line, show) => {
+  expect(forPresentStep(openLevel("cni/after-the-crash")(line)).show).toEqual(show);
+});
+
+test("the finale's first step does not show which address is unused", () => {
+  const { pods } = forPresentStep(openLevel("cni/after-the-crash")("true"));
+  expect(pods.filter(({ address }) => address)).toEqual([]);
+});
+
+function stepsOf(id: string, settings = {}): readonly Plugboard[] {
+  const board = runFigure(id, settings).pictures[0] as Plugboard;
+  return [...board.earlier!, board];
+}
+
+test.each([
+  ["three-symptoms", ["Pending", "ContainerCreating", "lost", "replied"]],
+  ["three-parts", ["unplugged", "unowned", "unanswered", "replied"]],
+  ["conflist-makes-ready", ["Pending", "ContainerCreating"]],
+  ["plugin-calls", ["ContainerCreating", "Running"]],
+  ["two-routes", ["lost", "replyLost", "replied"]],
+  ["an-agent-on-every-node", ["Pending", "replied"]],
+  ["wrapped-for-the-router", ["lost", "replied"]],
+])("the steps of the figure %s end as %j", (id, outcomes) => {
+  expect(stepsOf(id).map((board) => targetsOf(board)[0]!.ping?.ending ?? targetsOf(board)[0]!.status)).toEqual(
+    outcomes,
+  );
+});
+
+test("only a crash leaks an address", () => {
+  expect(stepsOf("a-file-outlives-its-pod").map(leaksOf)).toEqual([[], ["10.244.0.3"], ["10.244.0.3"]]);
+  expect(stepsOf("a-file-outlives-its-pod", { end: "DEL" }).flatMap(leaksOf)).toEqual([]);
+});
+
+const PLUGGED = { veth: true, address: true, gateway: true };
+
+test.each([
+  [{}, "unplugged"],
+  [{ address: true, gateway: true }, "unplugged"],
+  [{ veth: true, gateway: true }, "unowned"],
+  [{ veth: true, address: true }, "unanswered"],
+  [{ ...PLUGGED, count: 3 }, "replied"],
+  [{ ...PLUGGED, route: false }, "lost"],
+  [{ from: "pod", count: 3 }, "unplugged"],
+  [{ from: "pod", veth: true }, "unowned"],
+  [{ from: "pod", veth: true, address: true }, "replied"],
+])("with %j, the ping to the newest Pod ends as %s", (settings, ending) => {
+  const { values, pictures } = runFigure("connect-a-pod", settings);
+  const { pods } = pictures[0] as Plugboard;
+  expect(values).toMatchObject({ ending, command: ending === "replied" ? "succeeded" : "failed" });
+  // Linux removes a route with the address through which its gateway was reached.
+  expect(pods.at(-1)!.has).toEqual({
+    veth: values["veth"],
+    address: values["address"],
+    gateway: values["gateway"] && values["address"],
+  });
+  expect(pods.slice(0, -1).every(({ has }) => has.veth)).toBe(true);
 });

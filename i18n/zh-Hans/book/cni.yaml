@@ -3,12 +3,10 @@ meta.description:
   linted: ub56vo
   text: CNI 插件如何给 Pod 配上接口和地址，节点之间又如何靠路由或覆盖网络互通。
 (top):
-  source: hu7cu7
-  linted: d0ufvt
+  source: gwdlel
+  linted: mcg93x
   text: |-
-    同事手动加了一个节点，你的 Pod `web` 在上面却怎么也跑不起来。它先是 `Pending`；修好之后，又卡在 `ContainerCreating`；终于运行了，却连不上 `api`。清单自始至终都没有错，那么这个节点到底缺了什么？
-
-    图中的 `api` 用 **ping** 测试 `web`，也就是发一个要求对方应答的数据包。
+    同事手动加了节点 `worker-1`，你的 Pod `web` 在上面却怎么也不正常。清单没有错，那么这个节点到底缺了什么？每修一处，Pod `api` 就用 **ping** 测试一次，也就是发一个要求对方应答的数据包。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,42 +14,42 @@ meta.description:
   linted: kb5vjp
   text: 一个节点，三种现象
 (top)/explorable1.caption:
-  source: acnumv
-  linted: za7zhx
-  text: 这个节点需要三处修复。看看每一处怎样改变故障现象。
+  source: cf8bt5
+  linted: d2j1vb
+  text: 新节点的 Pod 网络缺了三样东西。每修好一处，就露出下一种故障现象。
 (top)/explorable1.alt:
-  source: lx5onc
-  linted: yrgzwv
-  text: Pod 先是等节点就绪，接着等地址，最后等 ping 到达。
-(top)/explorable1.controls.repairs.label:
-  source: zzlpkf
-  linted: ojf9a4
-  text: 已修复
+  source: 9qsv2c
+  linted: kkg0e3
+  text: 在新节点上，web 处于 Pending。有了配置，它变成 ContainerCreating。有了插件，它能运行，但 ping 会丢失。有了路由，它才有应答。
+(top)/explorable1.pictures.0.steps.0.label:
+  source: bzqqeo
+  linted: eumlux
+  text: 新节点
+(top)/explorable1.pictures.0.steps.1.label:
+  source: n6ceoc
+  linted: ydlytd
+  text: 添加配置
+(top)/explorable1.pictures.0.steps.2.label:
+  source: 033y80
+  linted: bwbqo1
+  text: 添加插件
+(top)/explorable1.pictures.0.steps.3.label:
+  source: tre35n
+  linted: fmtttq
+  text: 添加路由
 (top)/explorable1.results.0.text:
-  source: 8bwxrk
-  linted: yrhueg
-  text: '**Pending**。节点尚未就绪。'
-(top)/explorable1.results.1.text:
-  source: h8zj7h
-  linted: vjx2a6
-  text: '**ContainerCreating**。Pod 分不到地址。'
-(top)/explorable1.results.2.text:
-  source: nfrdld
-  linted: 09v78w
-  text: '**运行了，却不通**。ping 丢在了半路。'
-(top)/explorable1.results.3.text:
-  source: jb7fxa
-  linted: qabsle
-  text: '**通了**。ping 收到了应答。'
+  source: z0tpwv
+  linted: tz1sqq
+  text: '**在节点上修了三处，终于连通**。没有一处是 Kubernetes 自己完成的。'
 what-has-to-happen-for-each-pod:
-  source: 3ecawl
-  linted: eejlzo
+  source: g7oeki
+  linted: 2b8lwu
   text: |-
     ## Pod 需要什么：veth pair、网桥和路由
 
     Kubernetes 的**网络模型**（network model）要求每个 Pod 都有自己的 IP 地址，并且彼此访问**不经过 NAT**，也就是地址在途中不被改写。但没有哪种做法适合所有网络，所以 Kubernetes 自己并不实现这些（001-18、004-10）。
 
-    究竟要实现什么？找一个正常的 Pod 看看就知道。折叠起来的命令会把 `worker-1` 变成同事的那个节点，并把 `api` 放到正常的 `worker-2` 上，请只在练习集群里运行：
+    折叠起来的命令会把 `worker-1` 变成同事的那个节点，并把 `api` 放到正常的 `worker-2` 上，请只在练习集群里运行：
 
     [[1]]
 
@@ -59,36 +57,48 @@ what-has-to-happen-for-each-pod:
 
     [[2]]
 
-    光有网线还不够。Pod 还需要地址，以及指明每个数据包该往哪里发的路由：
+    路由指明每个数据包该往哪里发。正常的 Pod 有这样两条：
 
     [[3]]
 
     第二行是随 Pod 的地址 `10.244.1.2` 一起产生的，通往它自己的子网。发往别处的数据包则按**默认路由**（default route）交给网关，由网关继续转发。网关通常必须在同一个子网里，所以网桥也有一个地址。
 
     [[4]]
-what-has-to-happen-for-each-pod/figure1.caption:
-  source: lnogcs
-  linted: gh396a
-  text: 每条线是一个 veth pair。网桥把各个 Pod 连在一起，也把它们连到节点。
-what-has-to-happen-for-each-pod/figure1.alt:
-  source: 5kerah
-  linted: xj6rin
-  text: 两个 Pod 各通过一个 veth pair 连接到网桥 cni0。
-what-has-to-happen-for-each-pod/figure1.boxes.api.label:
-  source: l5t7ih
-  linted: v8jsxc
-  text: api
-what-has-to-happen-for-each-pod/figure1.boxes.other.label:
-  source: 5kh0j2
-  linted: 9xz6et
-  text: 另一个 Pod
-what-has-to-happen-for-each-pod/figure1.boxes.bridge.label:
-  source: 6akmwn
-  linted: m9tvp3
-  text: 网桥 cni0
+what-has-to-happen-for-each-pod/explorable1.title:
+  source: 01b1nm
+  linted: ld7hlz
+  text: Pod 需要网线、地址和路由
+what-has-to-happen-for-each-pod/explorable1.caption:
+  source: elkbmv
+  linted: kbhh06
+  text: '`web` 每多一样东西，`api` 发来的 ping 就多走一步。'
+what-has-to-happen-for-each-pod/explorable1.alt:
+  source: ykknu9
+  linted: 8aanlp
+  text: 没有 veth pair，ping 停在网桥。有了 veth pair，ping 却找不到地址。有了地址，ping 能到达；再有默认路由，应答才能返回。
+what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.0.label:
+  source: dj95t0
+  linted: p4zzd3
+  text: 什么都没有
+what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.1.label:
+  source: ruvcub
+  linted: m5u2jd
+  text: veth pair
+what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.2.label:
+  source: jex36i
+  linted: ar6qv7
+  text: IP 地址
+what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.3.label:
+  source: qfg984
+  linted: kx1kmz
+  text: 默认路由
+what-has-to-happen-for-each-pod/explorable1.results.0.text:
+  source: yu73rm
+  linted: n02wlf
+  text: '**ping 需要网线和地址，应答还需要路由**，这条路由指向网桥。'
 read-the-configuration:
-  source: f0kwsq
-  linted: 48yzsu
+  source: iq50p1
+  linted: e4yr9m
   text: |-
     ## Pending：节点没有 CNI 配置
 
@@ -100,9 +110,13 @@ read-the-configuration:
 
     [[2]]
 
-    别被报错的措辞误导，并没有哪个插件出错。运行时只是不知道该调用谁，因为它在 `/etc/cni/net.d` 里找不到网络配置列表，即 **conflist**。我们来写一份：
+    别被报错的措辞误导，并没有哪个插件出错。运行时只是不知道该调用谁，因为它在 `/etc/cni/net.d` 里找不到网络配置列表，即 **conflist**。
 
     [[3]]
+
+    我们来写一份：
+
+    [[4]]
 
     每个 `type` 都指向一个现成的插件（000-54）。它们合起来满足 Pod 的三项需求：
 
@@ -112,7 +126,31 @@ read-the-configuration:
 
     运行时不用重启就能发现这个文件。文件名以数字开头，是因为 containerd 默认只使用按字母顺序排在最前的一份：
 
-    [[4]]
+    [[5]]
+read-the-configuration/explorable1.title:
+  source: i1xdzg
+  linted: lvqevs
+  text: Pending：没有配置，就分不到 Pod
+read-the-configuration/explorable1.caption:
+  source: v2dx8g
+  linted: q9y49z
+  text: conflist 告诉容器运行时该用哪些 CNI 插件给 Pod 接线。没有它，节点就不会就绪。
+read-the-configuration/explorable1.alt:
+  source: xhmiqx
+  linted: 3w3kob
+  text: 没有 conflist 时，worker-1 是 NotReady，web 处于 Pending。有了它，节点变为 Ready，但缺少插件 bridge，所以 web 处于 ContainerCreating。
+read-the-configuration/explorable1.pictures.0.steps.0.label:
+  source: txtbx4
+  linted: gyezed
+  text: 没有 conflist
+read-the-configuration/explorable1.pictures.0.steps.1.label:
+  source: m2k0sh
+  linted: dvgng5
+  text: 写入 conflist
+read-the-configuration/explorable1.results.0.text:
+  source: cui1m3
+  linted: japal2
+  text: '**只要有这个文件，节点就是 `Ready`**。文件里列出了给 Pod 接线的插件，其中还缺一个。'
 who-calls-whom:
   source: kadu0p
   linted: 2j67ig
@@ -135,29 +173,29 @@ who-calls-whom:
 
     [[4]]
 who-calls-whom/explorable1.title:
-  source: mbn8yg
-  linted: okf2dh
-  text: 谁给了 Pod 什么
+  source: hwmzmo
+  linted: epweif
+  text: ContainerCreating：给 Pod 接线要经过一串调用
 who-calls-whom/explorable1.caption:
-  source: 2cr72r
-  linted: tzag0c
-  text: 没有 `bridge`，Pod 能走到哪一步？
+  source: vz02tz
+  linted: k9mbl3
+  text: containerd 用 `ADD` 调用插件 `bridge`，后者再调用 `host-local`。少一个文件，调用链就断了。
 who-calls-whom/explorable1.alt:
-  source: jh72cc
-  linted: 875bul
-  text: kubelet 请 containerd 创建沙箱。containerd 调用 bridge，bridge 再调用 host-local 获取地址。
-who-calls-whom/explorable1.controls.installed.label:
-  source: cgthan
-  linted: jutewd
-  text: 已安装 `bridge`
+  source: 3u4ich
+  linted: hidgug
+  text: kubelet 请 containerd 创建沙箱。缺少 bridge 时，调用就在这里失败。补上之后，bridge 创建 veth pair，host-local 选出地址，web 开始运行。
+who-calls-whom/explorable1.pictures.0.steps.0.label:
+  source: mda980
+  linted: fi94zg
+  text: 缺少 bridge
+who-calls-whom/explorable1.pictures.0.steps.1.label:
+  source: 2i1aqt
+  linted: bbsnnu
+  text: 把它放回去
 who-calls-whom/explorable1.results.0.text:
-  source: lccxio
-  linted: nitjpr
-  text: '**容器无法启动**。Pod 既没有接口，也没有地址。'
-who-calls-whom/explorable1.results.1.text:
-  source: dffrzd
-  linted: yofzug
-  text: '**地址是在节点上选定的**。控制平面通过 kubelet 才得知。'
+  source: xbzc8a
+  linted: oxewas
+  text: '**插件给 `web` 配齐三样东西**，容器才会启动。'
 between-nodes-routes-or-tunnels:
   source: wetjxp
   linted: c9obvw
@@ -180,32 +218,36 @@ between-nodes-routes-or-tunnels:
 
     [[4]]
 between-nodes-routes-or-tunnels/explorable1.title:
-  source: h0jehs
-  linted: trfr3o
-  text: 去程和回程各要一条路由
+  source: t0pzl8
+  linted: ek5ht3
+  text: 已运行却不通：ping 需要路由，应答也需要
 between-nodes-routes-or-tunnels/explorable1.caption:
-  source: 8uorf7
-  linted: 6xc2qx
-  text: 丢的是哪个包，ping 还是它的应答？
+  source: j4wr7q
+  linted: epgl1m
+  text: '`web` 向 `api` 发 ping。节点如果没有通往对方 Pod 的路由，就会把数据包交给路由器，路由器再把它丢弃。'
 between-nodes-routes-or-tunnels/explorable1.alt:
-  source: v1fruu
-  linted: q90pp3
-  text: Pod web 向另一个节点上的 Pod api 发送 ping。缺少路由的节点会把 ping 或应答发给路由器，路由器将其丢弃。
-between-nodes-routes-or-tunnels/explorable1.controls.missing.label:
-  source: olu165
-  linted: ay2581
-  text: 缺少路由的节点
+  source: aw6v0k
+  linted: ncak0h
+  text: 没有路由时，web 发出的 ping 丢在路由器上。worker-1 有了路由，ping 能到达，应答却丢了。worker-2 也有了路由，应答才能返回。
+between-nodes-routes-or-tunnels/explorable1.pictures.0.steps.0.label:
+  source: s7iiin
+  linted: q6vc27
+  text: 没有路由
+between-nodes-routes-or-tunnels/explorable1.pictures.0.steps.1.label:
+  source: up0upb
+  linted: b87gym
+  text: worker-1 加路由
+between-nodes-routes-or-tunnels/explorable1.pictures.0.steps.2.label:
+  source: 236dru
+  linted: pjwc66
+  text: worker-2 加路由
 between-nodes-routes-or-tunnels/explorable1.results.0.text:
-  source: xv94ls
-  linted: 6iuu88
-  text: '**ping 丢了**，丢在路由器上。'
-between-nodes-routes-or-tunnels/explorable1.results.1.text:
-  source: wlx21a
-  linted: 1fzmvw
-  text: '**ping 到了，应答却丢了**。'
+  source: nit93p
+  linted: lvnzw0
+  text: '**每个节点都要有通往对方 Pod 的路由**，否则数据包会发给路由器，然后被丢弃。'
 install-a-network-add-on-flannel:
-  source: bbasix
-  linted: 3ekicb
+  source: j0o1gp
+  linted: as8q0u
   text: |-
     ## 交给网络插件：Flannel
 
@@ -215,13 +257,39 @@ install-a-network-add-on-flannel:
     2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
     3. 监听各个 Node，维护通往每个节点的路由。
 
+    [[1]]
+
     可是 Pod 网络还不存在，Agent 的 Pod 怎么启动？有了 `hostNetwork: true`，它直接使用节点的网络，不需要调用插件。`NotReady` 的节点带有污点，其他 Pod 上不去，它却能[容忍](./scheduling-methods.mdx)这个污点。
 
-    [[1]]
+    [[2]]
 
     在这个练习用的集群里，删掉所有 conflist 和我们添加的路由，让 Flannel 接手：
 
-    [[2]]
+    [[3]]
+install-a-network-add-on-flannel/explorable1.title:
+  source: t35xfc
+  linted: 6ac2kt
+  text: 网络插件在每个节点上完成这些修复
+install-a-network-add-on-flannel/explorable1.caption:
+  source: 5jnxlj
+  linted: 5zrsdm
+  text: Flannel 在每个节点上运行一个 Agent，由它写入 conflist 并维护路由。
+install-a-network-add-on-flannel/explorable1.alt:
+  source: stxapf
+  linted: m4vdch
+  text: 两个节点都没有 conflist 和路由，处于 NotReady。安装 Flannel 后，各节点上的 Agent 把两者写好，Pod 随之启动，ping 也有了应答。
+install-a-network-add-on-flannel/explorable1.pictures.0.steps.0.label:
+  source: flkvlp
+  linted: s3axe2
+  text: 没有网络插件
+install-a-network-add-on-flannel/explorable1.pictures.0.steps.1.label:
+  source: xp5sex
+  linted: ts65m3
+  text: 安装 Flannel
+install-a-network-add-on-flannel/explorable1.results.0.text:
+  source: lx495a
+  linted: wztqdk
+  text: '**一份清单就连通了所有节点**。每个节点上都有 Agent 写入 conflist 并维护路由。'
 overlay:
   source: yn1kl2
   linted: r56oew
@@ -241,14 +309,30 @@ overlay:
     Pod 的数据包会原样到达，依然不经过 NAT，代价是封装要占去[每 1500 字节中的 50 字节](./network-model.mdx#the-cost-a-smaller-mtu)。
 
     [[3]]
-overlay/View1.caption:
-  source: hjn6z6
-  linted: mnyvg1
-  text: 外层封装用的是节点的地址，里面的 ping 仍然是 Pod 的地址。
-overlay/View1.alt:
-  source: a95jqe
-  linted: 5bjtq2
-  text: worker-1 把 web 的 ping 封装进发往 worker-2 的数据包，worker-2 拆开后交给 api。
+overlay/explorable1.title:
+  source: 5wm2d9
+  linted: i1cw01
+  text: 节点之间隔着路由器时，ping 装在另一个数据包里传送
+overlay/explorable1.caption:
+  source: 1gqldu
+  linted: 7kz9j7
+  text: 这里的 `worker-2` 在另一个子网。节点之间的路由器认识节点的地址，却不认识 Pod 的。
+overlay/explorable1.alt:
+  source: q5tc04
+  linted: be9gsk
+  text: 直接发给 api 的 ping 被路由器丢弃。走隧道时，worker-1 把 ping 封装进发往 worker-2 的数据包，就能通过路由器。
+overlay/explorable1.pictures.0.steps.0.label:
+  source: 3xwsvv
+  linted: 4c19nd
+  text: 普通路由
+overlay/explorable1.pictures.0.steps.1.label:
+  source: p039ie
+  linted: lobgsl
+  text: VXLAN 隧道
+overlay/explorable1.results.0.text:
+  source: 4itoft
+  linted: n104fl
+  text: '**路由器只认识节点，也只看外层数据包**。里面的 ping 仍然带着 Pod 的地址。'
 when-addresses-run-out:
   source: b29jyb
   linted: nmc5mn
@@ -272,30 +356,46 @@ when-addresses-run-out:
     不论哪个节点，都可以用三个问题定位故障：节点就绪了吗？Pod 分到地址了吗？它能访问其他节点上的 Pod 吗？
 
     [[4]]
-when-addresses-run-out/figure1.caption:
-  source: 1jfilz
-  linted: 2fbdc1
-  text: 第二个文件对应的沙箱已经不在了，这个地址却再也分不出去。
-when-addresses-run-out/figure1.alt:
-  source: yhwiec
-  linted: xcti9t
-  text: 一个地址文件指向列表里的沙箱，另一个指向的沙箱已经不存在。
-when-addresses-run-out/figure1.boxes.used.label:
-  source: ya99bs
-  linted: k7p1t4
-  text: 文件 10.244.0.2
-when-addresses-run-out/figure1.boxes.live.label:
-  source: khdvzs
-  linted: 61059q
-  text: web 的沙箱
-when-addresses-run-out/figure1.boxes.leaked.label:
-  source: jti20x
-  linted: i7vhbe
-  text: 文件 10.244.0.3
-when-addresses-run-out/figure1.boxes.gone.label:
-  source: 6zw0i4
-  linted: wnapkv
-  text: 沙箱不存在
+when-addresses-run-out/explorable1.title:
+  source: cnybzo
+  linted: 61gpek
+  text: 等不到 DEL，地址就泄漏了
+when-addresses-run-out/explorable1.caption:
+  source: q2k8lx
+  linted: uw043v
+  text: 这个节点只有两个地址。`host-local` 每分出一个就保存一个文件，里面是 Pod 的沙箱 ID。
+when-addresses-run-out/explorable1.alt:
+  source: wvu9yx
+  linted: lc7fae
+  text: 如果 web-2 因崩溃而结束，它的地址文件会留下，web-3 就分不到地址。如果以 DEL 结束，文件会删除，web-3 就能得到这个地址。
+when-addresses-run-out/explorable1.controls.end.label:
+  source: r3jr4f
+  linted: 4shdf5
+  text: web-2 的结束方式
+when-addresses-run-out/explorable1.controls.end.options.0.label:
+  source: pqgphv
+  linted: 66bw9e
+  text: 崩溃
+when-addresses-run-out/explorable1.pictures.0.steps.0.label:
+  source: 27mr78
+  linted: bxmq27
+  text: 两个 Pod 在运行
+when-addresses-run-out/explorable1.pictures.0.steps.1.label:
+  source: leuf5l
+  linted: f6bebh
+  text: web-2 结束
+when-addresses-run-out/explorable1.pictures.0.steps.2.label:
+  source: ml2mhk
+  linted: 1s34yb
+  text: 创建 web-3
+when-addresses-run-out/explorable1.results.0.text:
+  source: wh4a4o
+  linted: r30pts
+  text: '**没有地址可以分给 `web-3`**，因为 `web-2` 的沙箱没了，文件却还在。'
+when-addresses-run-out/explorable1.results.1.text:
+  source: akshfm
+  linted: feamm2
+  text: '**`DEL` 删除了文件**，所以 `web-3` 得到了同一个地址。'
 calico-and-cilium:
   source: u157w9
   linted: iklxj0
@@ -342,9 +442,13 @@ calico-and-cilium/explorable1.controls.count.add:
   linted: elngws
   text: 添加 Pod
 calico-and-cilium/explorable1.controls.from.label:
-  source: 7d9l77
-  linted: 562sfj
-  text: 从哪里 ping pod-<<count>>
+  source: 53n3o8
+  linted: zwap48
+  text: 从哪里 ping web-<<count>>
+calico-and-cilium/explorable1.controls.from.options.1.label:
+  source: l5t7ih
+  linted: v8jsxc
+  text: api
 calico-and-cilium/explorable1.controls.route.label:
   source: k50iyv
   linted: eovj6b

@@ -246,18 +246,6 @@ balanceShort:
   source: 031z73
   linted: 6mi58g
   text: 均衡
-looseParts:
-  source: q0wcgz
-  linted: ta9l7t
-  text: 拖到对应位置
-defaultVia:
-  source: l88yf9
-  linted: ns8scx
-  text: 默认网关 {address}
-missing.veth:
-  source: wj3rt2
-  linted: 5ttlzb
-  text: 缺 veth pair
 missing.address:
   source: w4f9z6
   linted: k1g94a
@@ -266,34 +254,6 @@ missing.gateway:
   source: way140
   linted: wggr6c
   text: 没有默认路由
-ending.router:
-  source: vx1jh1
-  linted: 29z9gf
-  text: 走错了路
-ending.bridge:
-  source: kbrl6m
-  linted: 79ky96
-  text: 停在网桥上
-ending.unaddressed:
-  source: hgiapt
-  linted: la337x
-  text: 地址无人认领
-ending.unanswered:
-  source: fk90l3
-  linted: v6oc6j
-  text: 已到达，无应答
-ending.replied:
-  source: 17vmqw
-  linted: plofun
-  text: 收到应答
-whoHas:
-  source: 0krmbu
-  linted: z6nmuf
-  text: 谁是 {address}？
-takeApart:
-  source: rej0vf
-  linted: z1j7ay
-  text: 可以把部件拖回这里
 refused:
   source: 0o4gej
   linted: j27nuc
@@ -306,7 +266,3 @@ wall.files:
   source: naunll
   linted: wprs19
   text: 文件
-vethPair:
-  source: ruvcub
-  linted: xrktxb
-  text: veth pair

@@ -71,8 +71,8 @@ ending.replied:
   linted: xyhvv6
   text: ping 有应答
 ending.unowned:
-  source: adg6lb
-  linted: ro2fci
+  source: f8fy58
+  linted: arrc0v
   text: 没有接口配置该地址
 ending.lost:
   source: vivcy1
@@ -131,9 +131,33 @@ source.kept:
   linted: 2rc419
   text: 未经 NAT
 source.rewritten:
-  source: 95krdq
-  linted: lry11a
-  text: 经过 NAT
+  source: 8dx7th
+  linted: xoomvo
+  text: NAT 后为 {address}
+subnet:
+  source: ihufsa
+  linted: rr4tiw
+  text: 子网 {cidr}
+packet.outer:
+  source: 4mke1d
+  linted: f49hlt
+  text: 外层：{source} → {destination}
+packet.inner:
+  source: 18y82c
+  linted: ahrbg7
+  text: ping：{source} → {destination}
+agent:
+  source: 11ddcu
+  linted: qx63e6
+  text: Agent
+leaked:
+  source: 30y281
+  linted: wercsx
+  text: '{address} 已泄漏'
+noLeak:
+  source: plkj1g
+  linted: ovf7d6
+  text: 每个文件都有对应的沙箱
 failedCalls:
   source: 3eyil9
   linted: t7tu3a

@@ -261,13 +261,14 @@ why-no-sandbox:
   section: who-calls-whom
   vary: { pod: [cart, search, mailer], plugin: [bridge, host-local, bridge] }
   run:
+    cluster: { workers: 2, nodes: { worker-2: { taints: [{ key: dedicated, effect: NoSchedule }] } } }
     setup:
       - kubectl run web --image=nginx:1.27; sleep 8
       - ssh worker-1 rm /opt/cni/bin/<<plugin>>
       - kubectl run <<pod>> --image=nginx:1.27; sleep 5
     given: [kubectl get pods]
     steps: [sleep 1]
-    picture: { view: plugin-calls }
+    picture: { view: plugboard, show: [calls] }
   prints: [failed\s+to\s+find\s+plugin\W+<<plugin>>]
   diagnoses: { logs: kubectl logs }
   right:

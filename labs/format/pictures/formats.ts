@@ -258,8 +258,6 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   linked: ["across", "builds", "deletes", "file", "image", "namespace", "steps"],
   memory: [],
   placement: ["show"],
-  plugging: ["parts", "control"],
-  "plugin-calls": [],
   prefix: [],
   queues: ["proxy", "notes", "servers", "long"],
   ranges: ["service"],
@@ -274,7 +272,7 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   spread: ["proxy", "service", "notes", "servers", "only"],
   terminal: ["lines", "from"],
   walls: ["from", "to", "path", "switches"],
-  wiring: ["compact"],
+  wiring: [],
   zones: ["control"],
 };
 

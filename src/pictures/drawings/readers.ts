@@ -41,8 +41,6 @@ import { packetsReader } from "./network/packets/reader.ts";
 import { pagingReader } from "./monitoring/paging/reader.ts";
 import { placementReader } from "./scheduling/placement/reader.ts";
 import { plugboardReader } from "./network/plugboard/reader.ts";
-import { pluggingReader } from "./network/plugging/reader.ts";
-import { pluginCallsReader } from "./network/plugin-calls/reader.ts";
 import { poolReader } from "./addresses/pool/reader.ts";
 import { prefixReader } from "./addresses/prefix/reader.ts";
 import { privilegesReader } from "./security/privileges/reader.ts";
@@ -133,8 +131,6 @@ export const READERS: Readonly<Record<string, object>> = {
   paging: pagingReader,
   placement: placementReader,
   plugboard: plugboardReader,
-  plugging: pluggingReader,
-  "plugin-calls": pluginCallsReader,
   pool: poolReader,
   prefix: prefixReader,
   privileges: privilegesReader,

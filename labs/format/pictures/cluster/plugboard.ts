@@ -1,7 +1,18 @@
 import { choice, list, mapping, name, text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
-const DETAILS = ["parts", "cidrs", "routes", "plugins", "files", "sandboxes", "source", "tunnels"] as const;
+const DETAILS = [
+  "parts",
+  "cidrs",
+  "routes",
+  "plugins",
+  "files",
+  "sandboxes",
+  "source",
+  "tunnels",
+  "calls",
+  "agents",
+] as const;
 const GOALS = ["replies", "stuck", "deletion"] as const;
 const GOAL_KINDS = ["reply", "start", "ADD", "DEL"] as const;
 
@@ -12,7 +23,9 @@ interface PlugboardGoal {
 }
 
 export interface PlugboardOptions {
-  readonly client: string;
+  readonly client?: string;
+  readonly ping?: Readonly<Record<"from" | "to", string>>;
+  readonly steps?: readonly { readonly label: string }[];
   readonly show?: readonly (typeof DETAILS)[number][];
   readonly goal?: (typeof GOALS)[number];
   readonly goals?: readonly PlugboardGoal[];
@@ -26,11 +39,19 @@ const goal = mapping("What the task wants of some Pods.", ["kind"], {
 
 export const plugboardFormat: PictureFormat<PlugboardOptions> = {
   description: "How the first node's Pods are connected to its bridge, and how far a ping to each gets.",
-  required: ["client"],
+  required: [],
   fields: {
     client: name("The Pod on the second node that sends the pings."),
+    ping: mapping("One ping in place of the client's.", ["from", "to"], {
+      from: name("The Pod that sends it."),
+      to: name("The Pod that it is for."),
+    }),
+    steps: list(
+      "In a figure: the states that play in turn. The first is before the run, and one follows each command.",
+      mapping("A state.", ["label"], { label: text("What has changed.") }),
+    ),
     show: list(
-      "What is drawn too: the parts of a single Pod's network, the nodes' Pod CIDRs and routes, either the plugins or the files of host-local, the sandbox IDs of Pods and files, a logged source address in place of the pings, and a third node behind a router, with the tunnels to both others.",
+      "What is drawn too: the parts of a single Pod's network, the nodes' Pod CIDRs and routes, either the plugins or the files of host-local, the sandbox IDs of Pods and files, a logged source address in place of the pings, the tunnels, with a third node behind a router if there is one, the calls that set up a Pod, and Flannel's agents.",
       choice("A detail.", DETAILS),
     ),
     goal: choice(

@@ -64,3 +64,12 @@ export function worldsAt(
     return { at, world };
   });
 }
+
+/** The world before each command of a figure's run, and the one at its end. */
+export function worldsBetweenCommands({ start, execution }: RecordedRun): readonly World[] {
+  const keyframes = keyframesOf(execution);
+  const before = execution.commands.map(
+    ({ number }) => keyframes.findLast(({ visitors }) => visitors < number) ?? start,
+  );
+  return [...before, execution.world];
+}

@@ -5,57 +5,106 @@ import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { DrawingProps, Verdict } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { type ListedStep, stepAt, StepList, stepListHeight } from "../../kit/shapes/step-list.tsx";
+import { Agents } from "./agents.tsx";
+import { Calls, whileCalling } from "./calls.tsx";
 import { GoalLabels, GoalOutlines } from "./goals.tsx";
 import { FarNode, JunctionSigns } from "./junction.tsx";
 import { layOut } from "./layout.ts";
-import { type Plugboard, UNSEEN } from "./model.ts";
+import { leaksOf, type Plugboard, type PlugboardOptions, targetsOf, UNSEEN } from "./model.ts";
 import { Nodes, PodCidrs, RouteControls, Routes } from "./nodes.tsx";
 import { LooseParts, PartPlaces } from "./parts.tsx";
 import { LoggedRequest, Losses, Pings } from "./pings.tsx";
 import { NewPod, Pods } from "./pods.tsx";
+import { forPresentStep } from "./present-step.ts";
 import { Shelf, ShelfControls } from "./shelf.tsx";
+import { Sleeves } from "./tunnels.tsx";
 
 const UNSOLVED: Verdict = { isSolved: false, passed: [] };
 /** Once the level is won, the damage that its task wants is green. */
 const WANTED_DAMAGE = { "--bad": "var(--good)", "--wait": "var(--good)" } as CSSProperties;
+/** The share of a step in which the agents write, before the pings start. */
+const AGENTS_SHARE = 0.3;
 
-export function Drawing(props: DrawingProps<Plugboard>): ReactNode {
-  const { data: board, size, share, onClick, clickOf } = props;
+export function Drawing(props: DrawingProps<Plugboard, Pick<PlugboardOptions, "steps">>): ReactNode {
+  const { data, options, size, onClick, clickOf } = props;
+  const boards = [...(data.earlier ?? []), data];
+  const steps = boards.flatMap((one, index) => {
+    const label = options.steps?.[index]?.label;
+    return label === undefined ? [] : [{ label, ...outcomeOf(one) }];
+  });
+  const step = stepAt(boards.length, props.share);
+  const top = stepListHeight(steps.length, size.width);
+  const board = { ...(boards[step.index] ?? data), ...(data.earlier && { earlier: data.earlier }) };
+  const { lead, share } = timesOf(board, step.share);
   // No goal fills while the pings are on their way.
   const verdict = share === 1 ? (props.verdict ?? UNSOLVED) : UNSOLVED;
   const style = verdict.isSolved && board.goal === "stuck" ? WANTED_DAMAGE : undefined;
-  const shown = verdict.isSolved ? withoutUnseenSandboxes(board) : board;
-  const scene = { board: shown, layout: layOut(shown, size) };
+  const present = forPresentStep(board.show.includes("calls") ? whileCalling(board, lead) : board);
+  const shown = verdict.isSolved ? withoutUnseenSandboxes(present) : present;
+  const scene = { board: shown, layout: layOut(shown, { ...size, height: size.height - top }) };
   const clicks = { onClick, clickOf };
   const { show, seats } = scene.layout;
-  const single = show.includes("parts") ? seats.find(({ side }) => side === "home") : undefined;
+  const newest = show.includes("parts") ? seats.findLast(({ side }) => side === "home") : undefined;
   const controls = (
     <>
-      {single && <LooseParts {...scene} seat={single} clicks={clicks} />}
+      {newest && <LooseParts {...scene} seat={newest} handles={props} />}
       <ShelfControls {...scene} clicks={clicks} />
-      <RouteControls {...scene} clicks={clicks} />
+      <RouteControls {...scene} handles={props} />
       <NewPod {...scene} clicks={clicks} />
     </>
   );
   return (
-    <div role="group" aria-label={describe(board)} style={style}>
+    <div role="group" aria-label={describe(data)} style={style}>
       <Svg className="drawing-sheet" {...size} isNarrow aria-hidden controls={controls}>
-        <Nodes {...scene}>
-          <FarNode {...scene} />
-          <GoalOutlines {...scene} verdict={verdict} />
-        </Nodes>
-        <PodCidrs {...scene} />
-        <Pods {...scene} />
-        {single && <PartPlaces {...scene} seat={single} />}
-        <Shelf {...scene} />
-        {board.show.includes("source") ? <LoggedRequest {...scene} /> : <Pings {...scene} share={share} />}
-        <Routes {...scene} />
-        <JunctionSigns {...scene} />
-        <GoalLabels {...scene} verdict={verdict} />
-        {share === 1 && <Losses {...scene} />}
+        <StepList steps={steps} playing={{ ...step, share }} width={size.width} />
+        <g transform={`translate(0 ${top})`}>
+          <Nodes {...scene}>
+            <FarNode {...scene} />
+            <GoalOutlines {...scene} verdict={verdict} />
+          </Nodes>
+          <Sleeves {...scene} />
+          <PodCidrs {...scene} />
+          <Pods {...scene} isPinging={steps.length > 0 && share < 1} />
+          {newest && <PartPlaces {...scene} seat={newest} />}
+          <Shelf {...scene} />
+          <Calls {...scene} share={lead} />
+          <Agents {...scene} share={lead} />
+          {board.show.includes("source") ? (
+            <LoggedRequest {...scene} />
+          ) : (
+            <Pings {...scene} share={share} repeats={props.share === 1} />
+          )}
+          <Routes {...scene} />
+          <JunctionSigns {...scene} />
+          <GoalLabels {...scene} verdict={verdict} />
+          {share === 1 && <Losses {...scene} />}
+        </g>
       </Svg>
     </div>
   );
+}
+
+/** How far the calls or the agents have come, which `lead`, and how far the pings. A step without any is over at once. */
+function timesOf(board: Plugboard, share: number): Readonly<Record<"lead" | "share", number>> {
+  if (board.show.includes("calls")) return { lead: share, share: Math.floor(share) };
+  if (board.earlier !== undefined && targetsOf(board).every(({ ping }) => ping === undefined))
+    return { lead: 1, share: 1 };
+  const pingsFrom = board.show.includes("agents") ? AGENTS_SHARE : 0;
+  return { lead: progress(share, 0, pingsFrom), share: progress(share, pingsFrom, 1) };
+}
+
+/** The first thing that is wrong after a step: a Pod's status, a leaked address, or the end of a ping. */
+function outcomeOf(board: Plugboard): Omit<ListedStep, "label"> {
+  const waiting = board.pods.find(({ status }) => status !== "Running");
+  if (waiting !== undefined) return { outcome: waiting.status, isGood: false };
+  const [address] = leaksOf(board);
+  if (address !== undefined) return { outcome: plugboardText.leaked({ address }), isGood: false };
+  if (board.show.includes("files")) return { outcome: plugboardText.noLeak(), isGood: true };
+  const ending = targetsOf(board)[0]?.ping?.ending;
+  if (ending === undefined) return { outcome: "Running", isGood: true };
+  return { outcome: plugboardText[`ending.${ending}`](), isGood: ending === "replied" };
 }
 
 /** A won picture leaves no question open: a Pod whose sandbox the learner has not looked up shows its address. */
@@ -66,17 +115,18 @@ function withoutUnseenSandboxes(board: Plugboard): Plugboard {
 function describe({ nodes, junction, pods, source, installation: { directory, reservations } }: Plugboard): string {
   const lines = [
     ...[...Object.values(nodes), ...(junction === undefined ? [] : [junction.far])].map(
-      ({ name, address, podCidr, route }) => [
+      ({ name, address, subnet, podCidr, route }) => [
         name,
         address,
+        junction && plugboardText.subnet({ cidr: subnet }),
         plugboardText.pods({ cidr: podCidr }),
         route === undefined ? placesText.noRoute() : `${route.to} via ${route.via}`,
       ],
     ),
-    ...Object.values(junction?.branches ?? {}).map(({ route, routedInto }) => [
+    ...Object.values(junction?.branches ?? {}).map(({ route }) => [
       nodes.away.name,
       route === undefined ? placesText.noRoute() : `${route.to} via ${route.via}`,
-      routedInto,
+      route?.tunnel,
     ]),
     ...pods
       .filter(({ isDeleted }) => isDeleted !== true)
@@ -85,6 +135,7 @@ function describe({ nodes, junction, pods, source, installation: { directory, re
         address,
         id && plugboardText.sandbox({ id }),
         calls && plugboardText.failedCalls({ calls }),
+        ping?.wrapper && plugboardText["packet.outer"](ping.wrapper),
         ping ? plugboardText[`ending.${ping.ending}`]() : status,
       ]),
     [directory, ...reservations.filter(({ exists }) => exists).flatMap(({ name, sandbox }) => [name, sandbox])],

@@ -7,7 +7,7 @@ import { outputLinesOf } from "../../reading/commands.ts";
 import type { Sight } from "../../reading/sight.ts";
 import { type Installation, type NodeFile, PODS_MAX, UNSEEN } from "./model.ts";
 
-const CONFLIST_DIRECTORY = "/etc/cni/net.d";
+export const CONFLIST_DIRECTORY = "/etc/cni/net.d";
 const PLUGIN_DIRECTORY = "/opt/cni/bin";
 /** How many characters of a sandbox's ID are drawn. */
 const ID_LENGTH = 5;

@@ -1,6 +1,6 @@
 // Decides from the plugboard drawing's own data whether its option `goal` is reached. This only tells whether the
 // picture of an ungraded cluster shows trouble. The lab's checks decide the grade.
-import { isStuck, type Plugboard, replies, UNSEEN } from "./model.ts";
+import { isStuck, leaksOf, type Plugboard, replies, targetsOf, UNSEEN } from "./model.ts";
 
 type Board = Omit<Plugboard, "isReached">;
 
@@ -20,14 +20,13 @@ export function isGoalReached(board: Board): boolean {
 }
 
 /** Whether all Pods reply, and the IPAM plugin has reserved exactly their addresses. */
-function isHealthy({ pods, installation: { chain: cniFiles, reservations } }: Board): boolean {
-  // A Pod whose address is still hidden from the learner, as `UNSEEN`, may own any reservation.
-  const mayBeInUse = (reserved: string): boolean =>
-    pods.some(({ address }) => address === reserved || address === UNSEEN);
+function isHealthy(board: Board): boolean {
+  const { pods, installation } = board;
+  const { chain: cniFiles, reservations } = installation;
   // A reservation is a file whose name is an address. The list has one entry for each address, reserved or not.
-  const hasLeak = reservations.some(({ name, exists }) => exists && !mayBeInUse(name));
+  const hasLeak = leaksOf(board).length > 0;
   const lacksReservation = reservations.some(({ name, exists }) => !exists && pods.some((pod) => pod.address === name));
   // A lab hides the CNI configuration or plugins only until the learner has found the fault in them.
   const hasHiddenFault = cniFiles.some(({ name }) => name === UNSEEN);
-  return pods.length > 0 && pods.every(replies) && !hasLeak && !lacksReservation && !hasHiddenFault;
+  return pods.length > 0 && targetsOf(board).every(replies) && !hasLeak && !lacksReservation && !hasHiddenFault;
 }

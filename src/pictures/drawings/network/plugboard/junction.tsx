@@ -1,17 +1,17 @@
-// A third node behind a router, and the route or the tunnel from the client's node to each of the others.
+// A third node behind a router, the subnets of all three, and the routes from the client's node to each of the others.
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
-import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { LINE } from "../../kit/layout/fit.ts";
 import { vertical } from "../../kit/layout/lines.ts";
-import { around } from "../../kit/layout/seats.ts";
 import { Icon } from "../../kit/shapes/icons.tsx";
 import { Cable, INK } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import type { Box } from "../../../views/geometry.ts";
 import type { PlugboardScene } from "./layout.ts";
 import type { BoardNode, Branch } from "./model.ts";
-import { Bridge, SIGN, Tray } from "./nodes.tsx";
+import { Bridge, Signpost, Tray } from "./nodes.tsx";
+import { PacketCard } from "./tunnels.tsx";
 
 /** One of the two outer nodes. */
 interface Arm extends Branch {
@@ -22,17 +22,12 @@ interface Arm extends Branch {
   readonly direction: number;
 }
 
-interface Line {
-  readonly wordings: readonly string[];
-  readonly ink: string;
-}
-
-const TUNNEL_HEIGHT = 30;
-const SIGNPOST = { flattening: 0.85, halfPitch: 17 };
-const ROUTER_LABEL_DROP = 26;
+const ROUTER_LABEL_DROP = 27;
 /** How much wider than the gap between two nodes the router's label may be. */
 const ROUTER_OVERHANG = 12;
-const LINES_MAX = 4;
+const SUBNET_INSET = 4;
+/** From the top of the shelf. */
+const SHELF = { tunnelEnd: 9, card: 34, source: 60 };
 
 function armsOf({ board: { nodes, junction }, layout: { trays, spines, far } }: PlugboardScene): readonly Arm[] {
   if (junction === undefined || far === undefined) return [];
@@ -42,39 +37,27 @@ function armsOf({ board: { nodes, junction }, layout: { trays, spines, far } }: 
   ];
 }
 
-/** The third node, the link to it, and a sleeve around each link that a tunnel uses. */
+/** The third node, and the link to it. */
 export function FarNode(scene: PlugboardScene): ReactNode {
   const { layout } = scene;
   const { rows, spines } = layout;
-  const arms = armsOf(scene);
-  const [, far] = arms;
+  const [, far] = armsOf(scene);
   if (far === undefined) return null;
   return (
     <>
       <Tray box={far.tray} node={far.node} />
-      {arms
-        .filter(({ routedInto }) => routedInto !== undefined)
-        .map(({ spine }) => (
-          <rect
-            key={spine}
-            className="sheet-tint"
-            {...around({ x: (spine + spines.away) / 2, y: rows.link }, Math.abs(spine - spines.away), TUNNEL_HEIGHT)}
-            rx={TUNNEL_HEIGHT / 2}
-            color={INK.cable}
-            stroke="currentColor"
-            strokeWidth={2}
-          />
-        ))}
       <Cable points={[{ x: spines.away, y: rows.link }, ...vertical(far.spine, rows.link, rows.bridge)]} />
       <Bridge layout={layout} box={far.tray} node={far.node} />
     </>
   );
 }
 
-/** The router, a signpost for each route of the client's node, and the addresses of the outer nodes. */
+/** The router, the nodes' subnets, a signpost for each route of the client's node, and what arrives at the others. */
 export function JunctionSigns(scene: PlugboardScene): ReactNode {
-  const { router, far, trays, show } = scene.layout;
-  if (far === undefined) return null;
+  const { router, far, trays, spines, strips, show } = scene.layout;
+  if (far === undefined || strips === undefined) return null;
+  const { subnets, shelf } = strips;
+  const pitch = shelf.height / 2 - 1;
   return (
     <>
       <Icon kind="router" {...router} ink={INK.quiet} scale={0.8} />
@@ -85,74 +68,94 @@ export function JunctionSigns(scene: PlugboardScene): ReactNode {
         room={far.tray.x - trays.away.x - trays.away.width + ROUTER_OVERHANG}
         ink={INK.quiet}
       />
-      {(show.includes("tunnels") ? armsOf(scene) : []).map((arm) => (
-        <g key={arm.node.name}>
-          <Signpost {...scene} arm={arm} />
-          <Addresses {...scene} arm={arm} />
-        </g>
-      ))}
+      {show.includes("tunnels") && (
+        <>
+          <Subnets {...scene} {...subnets} />
+          {armsOf(scene).map((arm) => (
+            <g key={arm.node.name}>
+              <Signpost
+                {...arm}
+                x={spines.away}
+                y={scene.layout.rows.shelf + (arm.direction * pitch) / 2}
+                height={pitch - 2}
+              />
+              <Arrival {...scene} arm={arm} {...shelf} />
+            </g>
+          ))}
+        </>
+      )}
     </>
   );
 }
 
-function Signpost({
-  layout,
-  arm: { route, routedInto, direction },
-}: PlugboardScene & { readonly arm: Arm }): ReactNode {
-  const x = layout.spines.away;
-  const y = layout.rows.shelf + direction * SIGNPOST.halfPitch;
-  return (
-    <g color={route === undefined ? INK.quiet : INK.cable}>
-      <path
-        d={SIGN.outline}
-        transform={`translate(${x} ${y}) scale(${direction} ${SIGNPOST.flattening})`}
-        className="sheet-tint"
-        stroke="currentColor"
-        strokeDasharray={route === undefined ? "4 4" : undefined}
-      />
-      {route === undefined ? (
-        <Text x={x} y={y} text={placesText.noRoute()} room={SIGN.room} />
-      ) : (
-        <>
-          <Text x={x} y={y - SIGN.halfPitch} text={route.to} room={SIGN.room} />
+type Strip = PlugboardScene & Pick<Box, "y" | "height">;
+
+/** Nodes that share a subnet have their addresses in one band. */
+function Subnets({ y, height, ...scene }: Strip): ReactNode {
+  const [home, far] = armsOf(scene);
+  if (home === undefined || far === undefined) return null;
+  const sites = [home, { node: scene.board.nodes.away, tray: scene.layout.trays.away }, far];
+  return [...Map.groupBy(sites, ({ node }) => node.subnet)].map(([subnet, members]) => {
+    const left = Math.min(...members.map(({ tray }) => tray.x)) + SUBNET_INSET;
+    const width = Math.max(...members.map(({ tray }) => tray.x + tray.width)) - SUBNET_INSET - left;
+    return (
+      <g key={subnet} data-color="orange" color="var(--name-color)">
+        <rect className="sheet-tint" x={left} y={y} width={width} height={height} rx={6} stroke="currentColor" />
+        {members.map(({ node: { name, address }, tray }) => {
+          const withPrefix = `${address}${subnet.replace(/^[^/]*/, "")}`;
+          return (
+            <Text
+              key={name}
+              x={tray.x + tray.width / 2}
+              y={y + (LINE + 3) / 2}
+              text={[`eth0 ${withPrefix}`, withPrefix, address]}
+              room={tray.width - 2 * SUBNET_INSET}
+              ink={INK.plain}
+            />
+          );
+        })}
+        {height > 2 * LINE && (
           <Text
-            x={x}
-            y={y + SIGN.halfPitch}
-            text={routedInto === undefined ? [`via ${route.via}`, route.via] : `dev ${routedInto}`}
-            room={SIGN.room}
+            x={left + width / 2}
+            y={y + height - (LINE + 3) / 2}
+            text={[plugboardText.subnet({ cidr: subnet }), subnet]}
+            room={width}
           />
-        </>
+        )}
+      </g>
+    );
+  });
+}
+
+/** The tunnel's end on an outer node, and the ping as it has arrived there. */
+function Arrival({ board: { pods, client }, arm, y, height }: Strip & { readonly arm: Arm }): ReactNode {
+  const { tunnelEnd, tray, spine } = arm;
+  const ping = pods.find((pod) => arm.pods.includes(pod.name) && pod.ping?.request.kind === "pod")?.ping;
+  const isKept = ping?.source === client?.address;
+  const hasSourceLine = height > SHELF.source;
+  // Where both do not fit, a rewritten source displaces the tunnel's end.
+  const isDisplaced = ping !== undefined && !isKept && !hasSourceLine;
+  const column = { x: spine, room: tray.width - 2 * SUBNET_INSET };
+  return (
+    <>
+      {tunnelEnd && !isDisplaced && (
+        <g data-color="violet" color="var(--name-color)">
+          <Text {...column} y={y + SHELF.tunnelEnd} text={`${tunnelEnd.name} ${tunnelEnd.address}`} room={tray.width} />
+        </g>
       )}
-    </g>
+      {ping && <PacketCard {...column} y={y + SHELF.card} ping={ping} />}
+      {ping && (hasSourceLine || isDisplaced) && (
+        <Text
+          {...column}
+          y={y + (isDisplaced ? SHELF.tunnelEnd : SHELF.source)}
+          text={
+            isKept
+              ? plugboardText["source.kept"]()
+              : [plugboardText["source.rewritten"]({ address: ping.source }), ping.source]
+          }
+          ink={isKept ? INK.good : INK.bad}
+        />
+      )}
+    </>
   );
-}
-
-/** Where the lines do not all fit, the ping's source displaces the node's first address. */
-function Addresses({ board, layout, arm }: PlugboardScene & { readonly arm: Arm }): ReactNode {
-  const { node, tunnelEnd, tray, spine } = arm;
-  const isRoomy = widthOf(`${tunnelEnd?.name} ${tunnelEnd?.address}`) <= tray.width;
-  const deviceLines = ({ name, address }: NonNullable<Branch["tunnelEnd"]>, ink: string): readonly Line[] =>
-    (isRoomy ? [`${name} ${address}`] : [name, address]).map((text) => ({ wordings: [text], ink }));
-  const lines = [
-    ...deviceLines({ name: "eth0", address: node.address }, INK.plain),
-    ...(tunnelEnd === undefined ? [] : deviceLines(tunnelEnd, INK.cable)),
-    ...sourceLinesOf(board, arm),
-  ].slice(-LINES_MAX);
-  const top = layout.rows.shelf - ((LINES_MAX - 1) / 2) * LINE;
-  return lines.map(({ wordings, ink }, index) => (
-    <Text key={wordings[0]} x={spine} y={top + index * LINE} text={wordings} room={tray.width} ink={ink} />
-  ));
-}
-
-/** The source address with which a ping has reached one of the node's Pods, and whether it is still the client's. */
-function sourceLinesOf({ pods, client }: PlugboardScene["board"], arm: Arm): readonly Line[] {
-  const reached = pods.find(({ name, ping }) => arm.pods.includes(name) && ping?.request.kind === "pod");
-  const address = reached?.ping?.source;
-  if (address === undefined) return [];
-  const isKept = address === client?.address;
-  const ink = isKept ? INK.good : INK.bad;
-  return [
-    { wordings: [plugboardText.source({ address }), address], ink },
-    { wordings: [isKept ? plugboardText["source.kept"]() : plugboardText["source.rewritten"]()], ink },
-  ];
 }

@@ -38,6 +38,10 @@ export interface PlugboardLayout {
   readonly router: Point;
   /** The tray and the vertical line of a third node. */
   readonly far?: { readonly tray: Box; readonly spine: number };
+  /** With a third node: the tops and heights of the strips below the link, for the nodes' addresses and for the routes. */
+  readonly strips?: Readonly<Record<"subnets" | "shelf", Pick<Box, "y" | "height">>>;
+  /** Whether a Pod's parts are above it, because its neighbors take the room beside it. */
+  readonly arePartsAbove: boolean;
   readonly radius: number;
   readonly pitch: number;
   readonly seats: readonly PlugboardSeat[];
@@ -65,17 +69,21 @@ const TIGHT = {
 };
 const WIDE = { away: 134, awayWithSign: 134, gap: 14, gapWithRouter: 50 };
 const PHONE = { away: 84, awayWithSign: 110, gap: 8, gapWithRouter: 26 };
-/** `sharedHeight` is the part of the shelf that the rows of two nodes leave empty anyway. */
 const JUNCTION = {
-  wide: { middle: 134, gap: 14, gapWithRouter: 50 },
+  wide: { middle: 150, gap: 14, gapWithRouter: 50 },
   phone: { middle: 116, gap: 4, gapWithRouter: 30 },
-  shelfHeight: 72,
-  sharedHeight: 30,
-  flatBelow: 290,
-  /** From this height, a flat picture has the goals' labels above the Pods' names, and the Pod CIDRs below the link. */
-  cidrsFrom: 255,
-  cidrDrop: 28,
+  /** The heights of the rows, from the roomiest set to the tightest. The Pods and their cables share what is left. */
+  heights: [
+    { from: 300, cidr: 17, name: 34, bridge: BRIDGE_HEIGHT, subnets: 34, shelf: 72 },
+    { from: 268, cidr: 16, name: 32, bridge: 16, subnets: 18, shelf: 68 },
+    { from: TIGHT.heightMin, cidr: 0, name: 17, bridge: 16, subnets: 18, shelf: 50 },
+  ],
+  bare: { from: 0, cidr: 0, name: 17, bridge: 16, subnets: 0, shelf: 0 },
+  goal: 20,
+  link: 38,
+  podShare: 0.74,
 };
+const PARTS_ABOVE_HEIGHT = 46;
 const GOAL_LABEL = { height: 16, row: 12 };
 const FLOOR_MARGIN = 5;
 const RADIUS_MAX = 36;
@@ -88,39 +96,55 @@ const SINGLE_POD_SHARE = 0.22;
 export function layOut(board: Plugboard, size: Size): PlugboardLayout {
   if (board.junction !== undefined) return layOutJunction(board, board.junction, size);
   const { pods, client, goal } = board;
-  const isFlat = size.height < FLAT_BELOW;
-  const tight = size.height < TIGHT.heightMin ? [] : ["routes", "files", "source"];
-  const show = board.show.filter((detail) => !isFlat || tight.includes(detail));
-  const isTight = isFlat && show.length > 0;
-  const headroom = isTight && show.includes("files") ? 0 : headroomOf(board);
-  const { rows, podHeight } = isTight ? tightRowsOf(headroom) : rowsOf(show, size.height, headroom);
+  const { rows, podHeight, show, isFlat, arePartsAbove, goalRow } = pairRowsOf(board, size.height);
   const hasVacancy = goal === "stuck" && pods.length < PODS_MAX && !pods.some(isStuck);
-  const count = Math.max(1, pods.length + Number(hasVacancy));
+  const count = Math.max(1, pods.length + Number(hasVacancy), board.installation.reservations.length);
   const { home, away } = traysOf(show, count, size);
   const pitch = home.width / count;
-  const offset = show.includes("parts") ? SINGLE_POD_SHARE : 0.5;
+  const offset = show.includes("parts") && !arePartsAbove ? SINGLE_POD_SHARE : 0.5;
   const placeAt = (index: number): Point => ({ x: home.x + (index + offset) * pitch, y: rows.pod });
   const spines = {
     home: home.x + home.width - (show.includes("parts") ? SPINE_INSET : pitch / 2),
     away: away.x + away.width / 2,
   };
   const seats = pods.map((pod, index): PlugboardSeat => ({ ...placeAt(index), pod, side: "home", room: pitch }));
+  const isRouterOnLink = !show.includes("routes") || board.nodes.home.subnet !== board.nodes.away.subnet;
   if (client !== undefined) seats.push({ x: spines.away, y: rows.pod, pod: client, side: "away", room: away.width });
   return {
     isFlat,
     show,
     rows,
-    goalRow: headroom > 0 ? GOAL_LABEL.row : undefined,
+    goalRow,
     isNamedByGoal: false,
+    arePartsAbove,
     trays: { home, away },
     spines,
     signs: { ...spines, home: Math.min(spines.home, home.width - SIGN_INSET) },
-    router: { x: (home.x + home.width + away.x) / 2, y: Math.min(rows.link + ROUTER_DROP, size.height - 28) },
+    router: {
+      x: (home.x + home.width + away.x) / 2,
+      y: isRouterOnLink ? rows.link : Math.min(rows.link + ROUTER_DROP, size.height - 28),
+    },
     radius: Math.min(RADIUS_MAX, podHeight / 2, pitch / 2 - 2),
     pitch,
     seats,
     vacancy: hasVacancy ? placeAt(pods.length) : undefined,
   };
+}
+
+function pairRowsOf(
+  board: Plugboard,
+  height: number,
+): Rows & Pick<PlugboardLayout, "show" | "isFlat" | "arePartsAbove" | "goalRow"> {
+  const isFlat = height < FLAT_BELOW;
+  const tight = height < TIGHT.heightMin ? [] : ["routes", "files", "source"];
+  const show = board.show.filter((detail) => !isFlat || tight.includes(detail));
+  const isTight = isFlat && show.length > 0;
+  const arePartsAbove = show.includes("parts") && board.pods.length > 1;
+  const headroom = isTight && show.includes("files") ? 0 : headroomOf(board);
+  const { rows, podHeight } = isTight
+    ? tightRowsOf(headroom)
+    : rowsOf(show, height, arePartsAbove ? PARTS_ABOVE_HEIGHT : headroom, hasShelf(board, show));
+  return { rows, podHeight, show, isFlat, arePartsAbove, goalRow: headroom > 0 ? GOAL_LABEL.row : undefined };
 }
 
 /** Three nodes stand in a row, with the client's in the middle. The router is on the link to the third. */
@@ -138,7 +162,8 @@ function layOutJunction(board: Plugboard, { branches }: Junction, { width, heigh
     const room = trays[side].width / pods.length;
     return pods.map((pod, index) => ({ x: trays[side].x + (index + 0.5) * room, y: rows.pod, pod, side, room }));
   };
-  const { rows, podHeight, show, isFlat } = junctionRowsOf(board, height);
+  const { podHeight, ...vertical } = junctionRowsOf(board, height);
+  const { rows } = vertical;
   const isFar = ({ name }: BoardPod): boolean => branches.far.pods.includes(name);
   const seats = [
     ...seatsOn(
@@ -151,11 +176,9 @@ function layOutJunction(board: Plugboard, { branches }: Junction, { width, heigh
   const pitch = Math.min(outer, ...seats.map(({ room }) => room));
   const spines = { home: spineOf("home"), away: spineOf("away") };
   return {
-    isFlat,
-    show,
-    rows,
+    ...vertical,
+    arePartsAbove: false,
     goalRow: GOAL_LABEL.row,
-    isNamedByGoal: show.length > 0 && height < JUNCTION.cidrsFrom,
     trays,
     spines,
     signs: spines,
@@ -168,20 +191,32 @@ function layOutJunction(board: Plugboard, { branches }: Junction, { width, heigh
   };
 }
 
-/** The shelf has the signposts and the addresses, so it keeps its height for as long as there is one. */
-function junctionRowsOf(board: Plugboard, height: number): Rows & Pick<PlugboardLayout, "show" | "isFlat"> {
-  const { show } = board;
-  const headroom = headroomOf(board);
-  if (height < TIGHT.heightMin) return { ...rowsOf([], height, headroom), show: [], isFlat: true };
-  const shelf = height - NAMEPLATE - JUNCTION.shelfHeight / 2;
-  if (height < JUNCTION.cidrsFrom)
-    return { rows: { ...TIGHT.rows, shelf }, podHeight: TIGHT.podHeight, show: ["tunnels"], isFlat: true };
-  const isFlat = height < JUNCTION.flatBelow;
-  const { rows, podHeight } = isFlat
-    ? tightRowsOf(headroom)
-    : rowsOf(show, height - JUNCTION.shelfHeight + JUNCTION.sharedHeight, headroom);
-  const cidr = isFlat ? rows.link + JUNCTION.cidrDrop : rows.cidr;
-  return { rows: { ...rows, shelf, cidr }, podHeight, show, isFlat };
+function junctionRowsOf(
+  board: Plugboard,
+  height: number,
+): Rows & Pick<PlugboardLayout, "show" | "isFlat" | "isNamedByGoal" | "strips"> {
+  const { cidr, name, bridge, subnets, shelf } = JUNCTION.heights.find(({ from }) => height >= from) ?? JUNCTION.bare;
+  const shelfTop = height - NAMEPLATE - shelf;
+  const linkTop = shelfTop - subnets - JUNCTION.link;
+  const podTop = JUNCTION.goal + cidr + name;
+  const spare = linkTop - bridge - podTop;
+  const podHeight = Math.min(2 * RADIUS_MAX, spare * JUNCTION.podShare);
+  return {
+    rows: {
+      cidr: JUNCTION.goal + cidr / 2,
+      name: podTop - name / 2,
+      pod: podTop + podHeight / 2,
+      cable: podTop + (podHeight + spare) / 2,
+      bridge: linkTop - bridge / 2,
+      link: linkTop + JUNCTION.link / 2,
+      shelf: shelfTop + shelf / 2,
+    },
+    podHeight,
+    strips: { subnets: { y: shelfTop - subnets, height: subnets }, shelf: { y: shelfTop, height: shelf } },
+    show: board.show.filter((detail) => (detail === "cidrs" ? cidr : shelf) > 0),
+    isFlat: bridge < BRIDGE_HEIGHT,
+    isNamedByGoal: cidr === 0 && shelf > 0,
+  };
 }
 
 function tightRowsOf(headroom: number): Rows {
@@ -194,8 +229,13 @@ function headroomOf({ goals }: Plugboard): number {
   return goals.length > 0 ? GOAL_LABEL.height : 0;
 }
 
-function rowsOf(show: PlugboardLayout["show"], height: number, headroom: number): Rows {
-  const hasShelf = show.some((detail) => ["parts", "plugins", "files"].includes(detail));
+/** Loose parts lie on the shelf, except in a figure that adds them by itself. */
+function hasShelf({ earlier }: Plugboard, show: PlugboardLayout["show"]): boolean {
+  const shelved = ["plugins", "files", "calls", "agents", "tunnels", ...(earlier === undefined ? ["parts"] : [])];
+  return show.some((detail) => shelved.includes(detail));
+}
+
+function rowsOf(show: PlugboardLayout["show"], height: number, headroom: number, needsShelf: boolean): Rows {
   const weights = {
     cidr: show.includes("cidrs") ? 22 : 4,
     name: 36,
@@ -203,7 +243,7 @@ function rowsOf(show: PlugboardLayout["show"], height: number, headroom: number)
     cable: 40,
     bridge: 26,
     link: show.includes("routes") ? 76 : 54,
-    shelf: hasShelf ? 76 : 22,
+    shelf: needsShelf ? 76 : 22,
   };
   const scale =
     (height - headroom - NAMEPLATE - FLOOR_MARGIN) / Object.values(weights).reduce((sum, weight) => sum + weight);
@@ -238,7 +278,11 @@ export function wayBetween(
   const [out = [], back = []] = ends.map((place) => wayFromLink(layout, place, seat));
   const shared = out.filter((point, index) => isSame(point, back[index])).length;
   const points = [...out.slice(shared - 1).toReversed(), ...back.slice(shared)];
-  return points.filter((point, index) => !isSame(point, points[index - 1]));
+  // Between two Pods of one node, the way needs no detour to where the link meets the bridge.
+  const isOnBridge = (index: number): boolean => points[index]?.y === layout.rows.bridge;
+  return points
+    .filter((_, index) => ![index - 1, index, index + 1].every(isOnBridge))
+    .filter((point, index, kept) => !isSame(point, kept[index - 1]));
 }
 
 function isSame({ x, y }: Point, other: Point | undefined): boolean {

@@ -3,12 +3,14 @@
 import type { HostView } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Sight } from "../../reading/sight.ts";
-import type { PluggingPart } from "../plugging/reader.ts";
 
 /** How many Pods the drawing has room for, besides the client. */
 export const PODS_MAX = 5;
 /** Drawn in place of a fact that the learner has yet to find. */
 export const UNSEEN = "?";
+
+/** The three things that a Pod's network needs. */
+export type NetworkPart = "veth" | "address" | "gateway";
 
 /** One of the two nodes that are always drawn. */
 export type PlugboardSide = "home" | "away";
@@ -40,6 +42,8 @@ export interface Plugboard {
   readonly junction?: Junction | undefined;
   /** The Pod that sends the pings. It runs on `away`. */
   readonly client: BoardPod | undefined;
+  /** Set if one ping between two Pods replaces those of the client. */
+  readonly pair: PlugboardOptions["ping"];
   /** The Pods that are pinged. They run on `home` or `far`. */
   readonly pods: readonly BoardPod[];
   /** How many of the original Pods on `home` are gone. A running Pod counts even if a new one has its name. */
@@ -49,12 +53,16 @@ export interface Plugboard {
   readonly source: string | undefined;
   /** Whether the task's goal is reached. */
   readonly isReached: boolean;
+  /** In a figure with `steps`: the boards that play before this one. */
+  readonly earlier?: readonly Plugboard[];
 }
 
 export interface BoardNode {
   readonly name: string;
   readonly isReady: boolean;
   readonly address: string;
+  /** The subnet of that address. Two nodes in different ones have a router between them. */
+  readonly subnet: string;
   readonly podCidr: string;
   /** False until a plugin creates the bridge for the first Pod. */
   readonly hasBridge: boolean;
@@ -64,10 +72,17 @@ export interface BoardNode {
   readonly route: NodeRoute | undefined;
   /** A faulty route, which sends the packets for its own Pods to a gateway instead of its bridge. */
   readonly strayRoute: NodeRoute | undefined;
+  /** Only if `show` has `agents`: whether Flannel's agent runs on it, and whether it has a conflist. */
+  readonly flannel?: Readonly<Record<"hasAgent" | "hasConflist", boolean>>;
 }
 
 /** A route, as in `TO via VIA`. */
-export type NodeRoute = Readonly<Record<"to" | "via", string>>;
+export interface NodeRoute {
+  readonly to: string;
+  readonly via: string;
+  /** The VXLAN device that it leads into, such as `flannel.1`. */
+  readonly tunnel: string | undefined;
+}
 
 /** The third node, and the paths from the client's node to both of the others. */
 export interface Junction {
@@ -79,8 +94,6 @@ export interface Junction {
 export interface Branch {
   /** The route of the client's node to the other node's Pods. */
   readonly route: NodeRoute | undefined;
-  /** The VXLAN device that this route leads into, such as `flannel.1`. */
-  readonly routedInto: string | undefined;
   /** The other node's VXLAN device. */
   readonly tunnelEnd: Readonly<Record<"name" | "address", string>> | undefined;
   /** The names of the other node's Pods. */
@@ -104,7 +117,7 @@ export interface BoardPod {
   /** The name of the node's end of its veth pair, or empty if it has none. */
   readonly veth: string;
   /** Which parts of its network are set up: `veth`, `address` and `gateway`. */
-  readonly has: Readonly<Record<PluggingPart, boolean>>;
+  readonly has: Readonly<Record<NetworkPart, boolean>>;
   /** Undefined if it was not pinged, as for the client or a Pod without an address. */
   readonly ping: Ping | undefined;
 }
@@ -121,6 +134,9 @@ export interface Ping {
   readonly reply: PacketEnd | undefined;
   /** The source address of the request where it ended. */
   readonly source: string;
+  readonly destination: string;
+  /** The addresses of the outer packet, if a tunnel has wrapped the request. */
+  readonly wrapper: Readonly<Record<"source" | "destination", string>> | undefined;
   readonly ending:
     | "replied"
     | "unplugged" // The request ends at the bridge, because the Pod is not attached to it.
@@ -153,6 +169,23 @@ export interface Installation {
 
 export function replies({ ping }: BoardPod): boolean {
   return ping?.ending === "replied";
+}
+
+/** The Pods that are meant to reply. */
+export function targetsOf({ pair, pods, client }: Pick<Plugboard, "pair" | "pods" | "client">): readonly BoardPod[] {
+  if (pair === undefined) return pods;
+  return [...pods, ...(client === undefined ? [] : [client])].filter(({ name }) => name === pair.to);
+}
+
+export function senderOf({ pair, client }: Plugboard): string {
+  return pair?.from ?? client?.name ?? "";
+}
+
+/** The addresses that are reserved, although no Pod has them. A Pod whose address is still hidden may have any. */
+export function leaksOf({ pods, installation }: Pick<Plugboard, "pods" | "installation">): readonly string[] {
+  const mayBeInUse = (reserved: string): boolean =>
+    pods.some(({ address }) => address === reserved || address === UNSEEN);
+  return installation.reservations.flatMap(({ name, exists }) => (exists && !mayBeInUse(name) ? [name] : []));
 }
 
 /** Whether the Pod still waits for its network. */

@@ -2,8 +2,11 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
-import type { Box } from "../../../views/geometry.ts";
-import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import type { Box, Point } from "../../../views/geometry.ts";
+import type { Handles } from "../../contract.ts";
+import { Clickable } from "../../kit/controls/clickable.tsx";
+import { pressable } from "../../kit/controls/pressable.ts";
+import { LINE } from "../../kit/layout/fit.ts";
 import { Icon } from "../../kit/shapes/icons.tsx";
 import { vertical } from "../../kit/layout/lines.ts";
 import { NodeTray } from "../../kit/cluster/node-tray.tsx";
@@ -11,11 +14,12 @@ import { around } from "../../kit/layout/seats.ts";
 import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { BRIDGE_HEIGHT, type PlugboardScene } from "./layout.ts";
-import type { BoardNode, PlugboardSide } from "./model.ts";
+import type { BoardNode, NodeRoute, PlugboardSide } from "./model.ts";
 
-const SIDES: readonly PlugboardSide[] = ["home", "away"];
-const BRIDGE = { flatHeight: 16, inset: 6, labelDrop: 23, labelEnd: 52 };
-export const SIGN = { outline: "M-54-19H47L56 0 47 19H-54Z", room: 104, halfPitch: 8, addressDrop: 30 };
+export const SIDES: readonly PlugboardSide[] = ["home", "away"];
+const BRIDGE = { flatHeight: 16, inset: 6, labelDrop: 23, labelEnd: 52, labelEndWithAddress: 120 };
+export const SIGN = { outline: "M-54-19H47L56 0 47 19H-54Z", room: 104, height: 38, halfPitch: 8, addressDrop: 30 };
+const ROUTER_LABEL = { drop: 22, rise: 26, room: 60 };
 /** Where the route that a stray one displaces is written. The files take the room below the first node's sign. */
 const DISPLACED = { home: { x: -110, y: 17 }, away: { x: 0, y: 46 } };
 
@@ -23,7 +27,8 @@ const DISPLACED = { home: { x: -110, y: 17 }, away: { x: 0, y: 46 } };
 export function Nodes({ board, layout, children }: PlugboardScene & { readonly children?: ReactNode }): ReactNode {
   const { rows, spines, signs, trays, router, show, isFlat } = layout;
   // The bridge's label moves into its bar where a signpost would cover it.
-  const drop = show.includes("routes") && signs.home - SIGN.room / 2 < BRIDGE.labelEnd ? 0 : BRIDGE.labelDrop;
+  const labelEnd = show.includes("parts") ? BRIDGE.labelEndWithAddress : BRIDGE.labelEnd;
+  const drop = show.includes("routes") && signs.home - SIGN.room / 2 < labelEnd ? 0 : BRIDGE.labelDrop;
   const link = [...vertical(spines.home, rows.bridge, rows.link), ...vertical(spines.away, rows.link, rows.bridge)];
   return (
     <>
@@ -32,7 +37,9 @@ export function Nodes({ board, layout, children }: PlugboardScene & { readonly c
           key={side}
           box={trays[side]}
           node={board.nodes[side]}
-          saysReady={board.goal === "stuck" && side === "home"}
+          saysReady={
+            side === "home" && (board.goal === "stuck" || (board.earlier !== undefined && show.includes("plugins")))
+          }
         />
       ))}
       {children}
@@ -106,45 +113,38 @@ export function Routes({ board, layout }: PlugboardScene): ReactNode {
   const { rows, signs, router, show, trays } = layout;
   if (!show.includes("routes")) return null;
   const y = rows.link;
+  const isOnLink = router.y === y;
   return (
     <>
       <Icon kind="router" {...router} ink={INK.quiet} scale={0.8} />
       <Text
         x={router.x}
-        y={router.y + 22}
+        y={router.y + (isOnLink ? -ROUTER_LABEL.rise : ROUTER_LABEL.drop)}
         text={[placesText.router(), ""]}
-        room={trays.away.x - trays.home.width}
+        room={isOnLink ? ROUTER_LABEL.room : trays.away.x - trays.home.width}
         ink={INK.quiet}
       />
       {SIDES.map((side) => {
         const { strayRoute, address, route: toOther } = board.nodes[side];
-        const route = strayRoute ?? toOther;
-        const ink = strayRoute === undefined ? INK.cable : INK.bad;
         const x = signs[side];
         return (
-          <g key={side} color={route === undefined ? INK.quiet : ink}>
-            <path
-              d={SIGN.outline}
-              transform={placeSign(layout, side)}
-              className="sheet-tint"
-              stroke="currentColor"
-              strokeDasharray={route === undefined ? "4 4" : undefined}
-            />
-            {route === undefined ? (
-              <Text x={x} y={y} text={placesText.noRoute()} room={SIGN.room} />
-            ) : (
-              <>
-                <Text x={x} y={y - SIGN.halfPitch} text={route.to} room={SIGN.room} />
-                <Text x={x} y={y + SIGN.halfPitch} text={[`via ${route.via}`, route.via]} room={SIGN.room} />
-              </>
-            )}
-            <Text
+          <g key={side}>
+            <Signpost
               x={x}
-              y={y + SIGN.addressDrop}
-              text={[placesText.node({ name: address }), address]}
-              room={SIGN.room + 10}
-              ink={INK.plain}
+              y={y}
+              direction={side === "home" ? 1 : -1}
+              route={strayRoute ?? toOther}
+              ink={strayRoute === undefined ? INK.cable : INK.bad}
             />
+            {!show.includes("agents") && (
+              <Text
+                x={x}
+                y={y + SIGN.addressDrop}
+                text={[placesText.node({ name: address }), address]}
+                room={SIGN.room + 10}
+                ink={INK.plain}
+              />
+            )}
             {strayRoute && toOther && (
               <Text
                 x={x + DISPLACED[side].x}
@@ -161,22 +161,69 @@ export function Routes({ board, layout }: PlugboardScene): ReactNode {
   );
 }
 
-export function RouteControls({ board, layout, clicks }: PlugboardScene & { readonly clicks: Clicks }): ReactNode {
-  if (!layout.show.includes("routes")) return null;
-  return SIDES.map((side) => (
-    <Clickable key={side} target={{ kind: "Route", name: board.nodes[side].name }} clicks={clicks}>
-      <path
-        className="sheet-switch"
-        d={SIGN.outline}
-        transform={placeSign(layout, side)}
-        stroke={INK.act}
-        strokeWidth={2.5}
-      />
-    </Clickable>
-  ));
+interface SignpostProps extends Point {
+  readonly route: NodeRoute | undefined;
+  /** 1 points to the right, and -1 to the left. */
+  readonly direction: number;
+  readonly height?: number;
+  readonly ink?: string;
 }
 
-/** A signpost points to the other node. */
-function placeSign({ signs, rows }: PlugboardScene["layout"], side: PlugboardSide): string {
-  return `translate(${signs[side]} ${rows.link}) scale(${side === "home" ? 1 : -1} 1)`;
+/** A signpost that is too low for two lines says only where the route leads. */
+export function Signpost({ x, y, route, direction, height = SIGN.height, ink = INK.cable }: SignpostProps): ReactNode {
+  const shift = height < 2 * LINE ? 0 : SIGN.halfPitch;
+  return (
+    <g color={route === undefined ? INK.quiet : ink}>
+      <path
+        d={SIGN.outline}
+        transform={`translate(${x} ${y}) scale(${direction} ${height / SIGN.height})`}
+        className="sheet-tint"
+        stroke="currentColor"
+        strokeDasharray={route === undefined ? "4 4" : undefined}
+      />
+      {route === undefined ? (
+        <Text x={x} y={y} text={placesText.noRoute()} room={SIGN.room} />
+      ) : (
+        <>
+          {shift > 0 && <Text x={x} y={y - shift} text={route.to} room={SIGN.room} />}
+          <Text
+            x={x}
+            y={y + shift}
+            text={route.tunnel === undefined ? [`via ${route.via}`, route.via] : `dev ${route.tunnel}`}
+            room={SIGN.room}
+          />
+        </>
+      )}
+    </g>
+  );
+}
+
+/** A level binds a click on either signpost. In a figure, the second node's sets the switch `route`. */
+export function RouteControls({ board, layout, handles }: PlugboardScene & { readonly handles: Handles }): ReactNode {
+  if (!layout.show.includes("routes")) return null;
+  const { controls, settings, onSet } = handles;
+  const outlineOf = (side: PlugboardSide): ReactNode => (
+    <path
+      className="sheet-switch"
+      d={SIGN.outline}
+      transform={`translate(${layout.signs[side]} ${layout.rows.link}) scale(${side === "home" ? 1 : -1} 1)`}
+      stroke={INK.act}
+      strokeWidth={2.5}
+    />
+  );
+  const control = controls?.["route"];
+  if (control !== undefined) {
+    const hasRoute = settings?.["route"] === true;
+    const toggle = (): void => onSet?.("route", !hasRoute);
+    return (
+      <g {...pressable(control.label, hasRoute, toggle)} onClick={toggle}>
+        {outlineOf("away")}
+      </g>
+    );
+  }
+  return SIDES.map((side) => (
+    <Clickable key={side} target={{ kind: "Route", name: board.nodes[side].name }} clicks={handles}>
+      {outlineOf(side)}
+    </Clickable>
+  ));
 }

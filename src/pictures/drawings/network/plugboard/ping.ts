@@ -17,7 +17,19 @@ export function sendPing(world: World, client: string, pod: BoardPod): Ping | un
   const lastReplyHop = lastHopOf("echo reply", hops);
   const request = placeOf(lastRequestHop, hosts);
   const reply = lastReplyHop && placeOf(lastReplyHop, hosts);
-  return { request, reply, source: lastRequestHop.after.source, ending: endingOf({ request, reply }, client, pod) };
+  const wrapped = hops.find(({ after }) => after.inner?.summary.includes("echo request"))?.after;
+  return {
+    request,
+    reply,
+    source: lastRequestHop.after.source,
+    destination: pod.address,
+    wrapper: wrapped && { source: withoutPort(wrapped.source), destination: withoutPort(wrapped.destination) },
+    ending: endingOf({ request, reply }, client, pod),
+  };
+}
+
+function withoutPort(address: string): string {
+  return address.replace(/:\d+$/, "");
 }
 
 /** Returns the network afterward, with only the packets that were sent during the ping. */

@@ -4,14 +4,16 @@ import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { progress } from "../../kit/layout/motion.ts";
 import { Badge, Request } from "../../kit/shapes/shapes.tsx";
-import { INK } from "../../kit/shapes/strokes.tsx";
+import { INK, leadingPart } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { Trail } from "../../kit/shapes/trail.tsx";
 import { type PlugboardScene, wayBetween } from "./layout.ts";
-import type { Ping, PacketEnd } from "./model.ts";
+import { type PacketEnd, type Ping, senderOf } from "./model.ts";
+import { WrappedPackets } from "./tunnels.tsx";
 
 interface Trip extends Pick<Ping, "ending"> {
   readonly name: string;
+  readonly ping: Ping;
   readonly request: readonly Point[];
   readonly reply: readonly Point[];
 }
@@ -20,7 +22,7 @@ const ABOVE_SIGN = 28;
 const WORDS = { inset: 12, drop: 41 };
 
 function tripsOf({ board, layout }: PlugboardScene): readonly Trip[] {
-  const source: PacketEnd = { kind: "pod", name: board.client?.name ?? "" };
+  const source: PacketEnd = { kind: "pod", name: senderOf(board) };
   return layout.seats.flatMap((seat) => {
     const { name, ping } = seat.pod;
     if (ping === undefined) return [];
@@ -29,6 +31,7 @@ function tripsOf({ board, layout }: PlugboardScene): readonly Trip[] {
     const isAsked = ending === "unowned" && request.kind === "bridge" && request.side === "home";
     return {
       name,
+      ping,
       ending,
       request: wayBetween(layout, [source, isAsked ? { kind: "pod", name } : request], seat),
       reply: reply === undefined || ending === "misdelivered" ? [] : wayBetween(layout, [request, reply], seat),
@@ -36,8 +39,16 @@ function tripsOf({ board, layout }: PlugboardScene): readonly Trip[] {
   });
 }
 
-export function Pings({ share, ...scene }: PlugboardScene & { readonly share: number }): ReactNode {
+interface PingsProps extends PlugboardScene {
+  readonly share: number;
+  /** Whether packets keep travelling along the finished ways. */
+  readonly repeats: boolean;
+}
+
+export function Pings({ share, repeats, ...scene }: PingsProps): ReactNode {
   const trips = tripsOf(scene);
+  const placeOf = (ping: Ping): Point | undefined =>
+    share < 0.5 ? leadingPart(trips.find((trip) => trip.ping === ping)?.request ?? [], 2 * share).at(-1) : undefined;
   return (
     <>
       {trips.map(({ name, request, reply }) => (
@@ -46,12 +57,13 @@ export function Pings({ share, ...scene }: PlugboardScene & { readonly share: nu
           <Trail points={reply} share={progress(share, 0.5, 1)} hasArrows={trips.length === 1} isReply />
         </g>
       ))}
-      {(share === 1 ? trips : []).map(({ name, ending, request, reply }) => (
+      {(repeats ? trips : []).map(({ name, ending, request, reply }) => (
         <g key={`${name} ${ending}`}>
           <Packet points={request} leg="request" />
           <Packet points={reply} leg="reply" />
         </g>
       ))}
+      <WrappedPackets {...scene} placeOf={placeOf} />
     </>
   );
 }
@@ -110,7 +122,7 @@ export function Losses(scene: PlugboardScene): ReactNode {
         const isOnSign = show.includes("routes") && end.y === rows.link && Object.values(spines).includes(end.x);
         return <Badge key={name} kind="cross" x={end.x} y={isOnSign ? end.y - ABOVE_SIGN : end.y} />;
       })}
-      {words && !isFlat && scene.board.junction === undefined && (
+      {words && !isFlat && scene.board.junction === undefined && scene.board.earlier === undefined && (
         <Text
           x={WORDS.inset}
           y={rows.bridge + WORDS.drop}

@@ -9,7 +9,7 @@ import { Badge, Pod, type PodLook } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import type { PlugboardScene, PlugboardSeat } from "./layout.ts";
-import { type Plugboard, replies, UNSEEN } from "./model.ts";
+import { type Plugboard, replies, senderOf, targetsOf, UNSEEN } from "./model.ts";
 import { STATUS_DROP, statusLinesOf } from "./status.ts";
 
 interface Appearance {
@@ -21,6 +21,7 @@ interface Appearance {
 
 const LOOKS = {
   reached: { mood: "delighted", look: "solid", color: INK.act, ink: INK.paper },
+  idle: { mood: "happy", look: "solid", color: INK.act, ink: INK.paper },
   waiting: { mood: "waiting", look: "solid", color: INK.act, ink: INK.paper },
   stuck: { mood: "waiting", look: "outline", color: INK.wait, ink: INK.wait },
   deleted: { mood: "angry", look: "dashed", color: INK.bad, ink: INK.bad },
@@ -36,7 +37,10 @@ export function wordingsOf(address: string): readonly string[] {
   return [address, address.replace(/^\d+\.\d+/, ""), address.replace(/.*\./, ".")];
 }
 
-export function Pods(scene: PlugboardScene): ReactNode {
+/** While `isPinging`, no face gives the outcome away. */
+type Props = PlugboardScene & { readonly isPinging: boolean };
+
+export function Pods(scene: Props): ReactNode {
   const { seats, vacancy, radius } = scene.layout;
   return (
     <>
@@ -48,24 +52,29 @@ export function Pods(scene: PlugboardScene): ReactNode {
   );
 }
 
-function stateOf({ pods, goal, source, isReached }: Plugboard, { pod, side }: PlugboardSeat): keyof typeof LOOKS {
+function stateOf(board: Plugboard, { pod }: PlugboardSeat, isPinging: boolean): keyof typeof LOOKS {
+  const { goal, source, isReached } = board;
   if (pod.isDeleted === true) return "deleted";
   if (pod.address === undefined || pod.status === "Terminating") return "stuck";
-  const wanted = pods.filter((other) => goal !== "stuck" || other.failedCall === undefined);
-  if (side === "away") return (source === undefined ? wanted.every(replies) : isReached) ? "reached" : "waiting";
+  const hasPings = targetsOf(board).some(({ ping }) => ping !== undefined);
+  if (pod.name === senderOf(board) ? board.earlier !== undefined && !hasPings : pod.ping === undefined) return "idle";
+  if (isPinging) return "waiting";
+  const wanted = targetsOf(board).filter((other) => goal !== "stuck" || other.failedCall === undefined);
+  if (pod.name === senderOf(board))
+    return (source === undefined ? wanted.every(replies) : isReached) ? "reached" : "waiting";
   if (replies(pod)) return "reached";
   return pod.ping?.ending === "unanswered" || pod.ping?.ending === "replyLost" ? "waiting" : "unreached";
 }
 
-function SeatedPod({ board, layout, seat }: PlugboardScene & { readonly seat: PlugboardSeat }): ReactNode {
+function SeatedPod({ board, layout, seat, isPinging }: Props & { readonly seat: PlugboardSeat }): ReactNode {
   const { rows, radius, isFlat, show, isNamedByGoal } = layout;
   const { pod, x, y, room } = seat;
-  const state = stateOf(board, seat);
+  const state = stateOf(board, seat, isPinging);
   const { mood, ink, ...look } = LOOKS[state];
   const hasAddressLine = (!isFlat || show.length > 0) && !show.includes("parts");
   const hasName = !isNamedByGoal || !board.goals.some(({ pods = [] }) => pods.includes(pod.name));
   const above = y - radius - (isFlat ? 9 : 11);
-  const status = statusLinesOf(layout, seat);
+  const status = show.includes("parts") ? [] : statusLinesOf(layout, seat);
   return (
     <>
       {pod.has.veth && (

@@ -1,9 +1,11 @@
 // Reads the nodes of the plugboard drawing: their addresses, their bridges, and their routes to each other's Pods. The
 // client Pod's node is called `away`, and the nodes that it pings `home` and `far`.
-import { type HostView, parseCidr, sizeOf, type World } from "@workbook/engine";
+import { formatIpv4, type HostView, parseCidr, sizeOf, type World } from "@workbook/engine";
+import { outputLinesOf } from "../../reading/commands.ts";
 import { hasCondition } from "../../reading/groups.ts";
 import { findObject } from "../../reading/lookup.ts";
 import { podsIn } from "../../reading/objects.ts";
+import { CONFLIST_DIRECTORY } from "./installation.ts";
 import type { BoardNode, Branch, Junction, NodeRoute, PlugboardSite } from "./model.ts";
 
 /** A network interface. Its address has no prefix length, and is empty if there is none. */
@@ -25,12 +27,26 @@ export function readNode(world: World, host: HostView, otherNode: string): Board
     name,
     isReady: node !== undefined && hasCondition(node, "Ready"),
     address: findDevice(host, "ethernet")?.address ?? "",
+    subnet: findSubnet(host),
     podCidr,
     hasBridge: bridge !== undefined,
     gateway: bridge?.address ?? "",
     strayRoute: findRoute(ownPodsViaGateway, podCidr),
-    route: findRoute(routesOf(host), otherPodCidr),
+    route: findRoute(routesOf(host), otherPodCidr, findDevice(host, "vxlan")?.name),
   };
+}
+
+export function readFlannel(world: World, node: string): NonNullable<BoardNode["flannel"]> {
+  return {
+    hasAgent: podsIn(world, "kube-flannel").some(({ pod }) => pod.node === node && pod.status === "Running"),
+    hasConflist: outputLinesOf(world, `ssh ${node} ls ${CONFLIST_DIRECTORY}`).length > 0,
+  };
+}
+
+/** The block around the address of the node's own interface, as in `192.168.64.0/24`. */
+function findSubnet({ namespaces: [root] }: HostView): string {
+  const block = parseCidr(root?.interfaces.find(({ kind }) => kind === "ethernet")?.addresses[0] ?? "");
+  return block === undefined ? "" : `${formatIpv4(block.first)}/${block.prefixLength}`;
 }
 
 /** With three nodes, the client's node is a junction with a branch to each of the others. This reads those, and `far`. */
@@ -42,14 +58,8 @@ export function readJunction(world: World, { home, away, far }: Readonly<Record<
 }
 
 function readBranch(world: World, { from, to }: Readonly<Record<"from" | "to", HostView>>): Branch {
-  const { route } = readNode(world, from, to.name);
-  const tunnelDevice = findDevice(from, "vxlan")?.name;
-  // A route into the tunnel names its device, as in `10.244.2.0/24 via 10.244.2.0 dev flannel.1 onlink`.
-  const routeLine = routesOf(from).find((line) => line.startsWith(`${route?.to} `));
   return {
-    route,
-    // Undefined unless the route leads into the tunnel.
-    routedInto: routeLine?.split(" ").find((word) => word === tunnelDevice),
+    route: readNode(world, from, to.name).route,
     tunnelEnd: findDevice(to, "vxlan"),
     pods: podsIn(world, "default").flatMap(({ pod }) => (pod.node === to.name ? [pod.name] : [])),
   };
@@ -67,16 +77,19 @@ function routesOf({ namespaces: [root] }: HostView): readonly string[] {
 }
 
 /** Finds the most specific route that overlaps a Pod CIDR, among lines such as `10.244.1.0/24 via 10.0.0.2`. */
-function findRoute(lines: readonly string[], podCidr: string): NodeRoute | undefined {
+function findRoute(lines: readonly string[], podCidr: string, tunnelDevice?: string): NodeRoute | undefined {
   const podRange = parseCidr(podCidr);
   if (podRange === undefined) return undefined;
   const overlapping = lines.flatMap((line) => {
-    const [to = "", _keyword, via = ""] = line.split(" ");
+    const words = line.split(" ");
+    const [to = "", _keyword, via = ""] = words;
+    // A route into the tunnel names its device, as in `10.244.2.0/24 via 10.244.2.0 dev flannel.1 onlink`.
+    const tunnel = words.find((word) => word === tunnelDevice);
     // A route to one address has no prefix length. The word `default` does not parse, so that route is left out.
     const range = parseCidr(to.includes("/") ? to : `${to}/32`);
     if (range === undefined) return [];
     const overlaps = range.first < podRange.first + sizeOf(podRange) && podRange.first < range.first + sizeOf(range);
-    return overlaps ? [{ route: { to, via }, size: sizeOf(range) }] : [];
+    return overlaps ? [{ route: { to, via, tunnel }, size: sizeOf(range) }] : [];
   });
   const [smallest] = overlapping.toSorted((one, other) => one.size - other.size);
   return smallest?.route;

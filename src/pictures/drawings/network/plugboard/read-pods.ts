@@ -9,31 +9,36 @@ import { sendPing } from "./ping.ts";
 
 export const NAMESPACE = "default";
 
-export function readClient(world: World, name: string, host: HostView): BoardPod | undefined {
-  const found = podsIn(world, NAMESPACE).find(({ pod }) => pod.name === name);
-  return found && readPod(world, found, host);
+export function readClient(world: World, host: HostView, { client, ping }: PlugboardOptions): BoardPod | undefined {
+  const found = podsIn(world, NAMESPACE).find(({ pod }) => pod.name === client);
+  if (found === undefined) return undefined;
+  const pod = readPod(world, found, host);
+  return ping?.to === pod.name ? { ...pod, ping: sendPing(world, ping.from, pod) } : pod;
 }
 
 /** Reads the Pods of `home` and `far`, and pings each from the client. A Pod without a node is drawn on `home`. */
 export function pingPods(run: PictureRun, { home, far }: DrawnHosts, options: PlugboardOptions): readonly BoardPod[] {
   const { world, sight } = run;
-  const { client, show = [] } = options;
+  const { client, ping, show = [] } = options;
   const sandboxOf = show.includes("sandboxes") ? readSandboxes(run, home.name) : undefined;
   // A lab can hide the plugins until the learner has inspected them. A failed CNI call would give their fault away.
   const arePluginsHidden = sight.coverOf("plugin") !== undefined;
   const showsFailedCalls = show.includes("plugins") && !arePluginsHidden;
+  // Pings would distract from a figure about the calls or the files.
+  const sendsPings = options.steps === undefined || !(show.includes("calls") || show.includes("files"));
   const isPinged = ({ pod: { name, node = home.name } }: FoundPod): boolean =>
     name !== client && (node === home.name || node === far?.name);
   const drawnPods = podsIn(world, NAMESPACE).filter(isPinged).slice(-PODS_MAX);
   return drawnPods.map((found) => {
     const host = far !== undefined && found.pod.node === far.name ? far : home;
     const pod = readPod(world, found, host);
+    const sender = ping === undefined || ping.to === pod.name ? (ping?.from ?? client) : undefined;
     return {
       ...pod,
       address: pod.address && addressIfSeen(sight, pod.name, pod.address),
       sandbox: sandboxOf?.(pod.name),
       failedCall: showsFailedCalls ? findFailedCall(world, pod) : undefined,
-      ping: sendPing(world, client, pod),
+      ping: sendsPings && sender !== undefined ? sendPing(world, sender, pod) : undefined,
     };
   });
 }

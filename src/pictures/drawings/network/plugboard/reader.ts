@@ -1,47 +1,72 @@
 // Reads the plugboard drawing: the network that CNI plugins have set up on the nodes, and what becomes of a ping from a
 // client Pod to each of the other Pods. The client runs on the node called `away`, and the others on `home` or `far`.
-import { viewFacts, type World } from "@workbook/engine";
-import type { PictureRun, Reader } from "../../contract.ts";
+import { type HostView, viewFacts, type World } from "@workbook/engine";
+import type { PictureResult, PictureRun, Reader, Run } from "../../contract.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
+import { worldsBetweenCommands } from "../../reading/scenes.ts";
 import type { Sight } from "../../reading/sight.ts";
 import { readInstallation } from "./installation.ts";
 import { isGoalReached } from "./is-goal-reached.ts";
 import { countLostPods, withDeletedCaller } from "./lost-pods.ts";
-import { addressIfSeen, type DrawnHosts, type Plugboard, type PlugboardOptions, replies } from "./model.ts";
-import { readJunction, readNode } from "./read-nodes.ts";
+import {
+  addressIfSeen,
+  type BoardNode,
+  type DrawnHosts,
+  type Plugboard,
+  type PlugboardOptions,
+  replies,
+  targetsOf,
+} from "./model.ts";
+import { readFlannel, readJunction, readNode } from "./read-nodes.ts";
 import { pingPods, readClient } from "./read-pods.ts";
 
 /** For a drawing that shows none of the CNI files on the node. */
 const NO_INSTALLATION: Plugboard["installation"] = { chain: [], directory: "", reservations: [] };
 
 export const plugboardReader: Reader<"plugboard", Plugboard> = {
-  // Pinging is slow, so the result is reused until the cluster changes.
-  read: (run, options) => ({ data: untilChanged(run, options, () => readBoard(run, options)) }),
+  read: readRun,
   showsTrouble: ({ isReached }) => !isReached,
   measures: ({ goal, pods }) => (goal === "replies" ? [countWhere("connections", pods, replies)] : []),
 };
 
+function readRun(run: Run, options: PlugboardOptions): PictureResult<Plugboard> {
+  // Pinging is slow, so the result is reused until the cluster changes.
+  const board = untilChanged(run, options, () => readBoard(run, options));
+  const facts = { ending: targetsOf(board)[0]?.ping?.ending ?? "none" };
+  if (options.steps === undefined) return { data: board, facts };
+  // A step that has no conflist yet takes the names of its files from the last one.
+  const earlier = worldsBetweenCommands(run)
+    .slice(0, -1)
+    .map((world) => readBoard({ ...run, start: run.world, world }, options));
+  return { data: { ...board, earlier }, facts };
+}
+
 function readBoard(run: PictureRun, options: PlugboardOptions): Plugboard {
   // `show` lists the optional details. `goal` is what the task wants, by default a reply from every Pod.
-  const { client, show = [], goal = "replies" } = options;
+  const { show = [], goal = "replies" } = options;
   // `sight` knows what the lab hides until the learner has looked it up.
   const { world, sight } = run;
   const hosts = chooseHosts(world, options);
   const { home, away, far } = hosts;
-  const showsFiles = show.includes("plugins") || show.includes("files");
-  const homeNode = readNode(world, home, away.name);
+  const showsFiles = show.some((detail) => ["plugins", "calls", "files"].includes(detail));
+  const nodeOf = (host: HostView, other: HostView): BoardNode => ({
+    ...readNode(world, host, other.name),
+    ...(show.includes("agents") && { flannel: readFlannel(world, host.name) }),
+  });
+  const homeNode = nodeOf(home, away);
   const board = {
     show,
     goal,
     goals: outlinesOf(options),
     nodes: {
       home: { ...homeNode, address: addressIfSeen(sight, home.name, homeNode.address) },
-      away: readNode(world, away, home.name),
+      away: nodeOf(away, home),
     },
     // With a third node, the client's node is a junction between the other two.
     junction: far && readJunction(world, { home, away, far }),
-    client: readClient(world, client, away),
+    client: readClient(world, away, options),
+    pair: options.ping,
     pods: pingPods(run, hosts, options),
     // How many of the Pods with which the lab began are gone.
     lostPods: countLostPods(run, home.name),

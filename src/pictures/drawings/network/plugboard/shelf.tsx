@@ -10,7 +10,7 @@ import { Badge, placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import type { PlugboardScene } from "./layout.ts";
-import { type NodeFile, UNSEEN } from "./model.ts";
+import { leaksOf, type NodeFile, UNSEEN } from "./model.ts";
 import { SIGN } from "./nodes.tsx";
 import { wordingsOf } from "./pods.tsx";
 
@@ -55,6 +55,8 @@ function captionsOf(role: (typeof ROLES)[number]): readonly string[] {
 export function Shelf(scene: PlugboardScene): ReactNode {
   const { trays, rows, show, isFlat } = scene.layout;
   const above = rows.shelf - LABEL_OFFSET - 1;
+  // In a level, the learner has to find the leak.
+  const leaks = scene.board.earlier === undefined ? [] : leaksOf(scene.board);
   const isCrowded = isFlat || (show.includes("routes") && above - LINE < rows.link + SIGN.addressDrop);
   return (
     <>
@@ -69,14 +71,22 @@ export function Shelf(scene: PlugboardScene): ReactNode {
         />
       )}
       {itemsOf(scene).map((item) => {
-        const { role, exists, cannotRun = false, x, y, room } = item;
+        const { name, role, exists, cannotRun = false, x, y, room } = item;
+        const hasLeaked = leaks.includes(name);
         const fault = cannotRun ? plugboardText.notExecutable() : plugboardText.missing();
         return (
           <g key={x}>
             <g className={exists ? "plugboard-new" : undefined}>
               <FileShape {...item} />
             </g>
-            <Text x={x} y={y + LABEL_OFFSET} text={labelsOf(item)} room={room} />
+            {hasLeaked && <Badge kind="cross" x={x + PAGE.room / 2 + 12} y={y} />}
+            <Text
+              x={x}
+              y={y + LABEL_OFFSET}
+              text={hasLeaked ? plugboardText.leaked({ address: name }) : labelsOf(item)}
+              room={room}
+              ink={hasLeaked ? INK.bad : undefined}
+            />
             {role !== undefined && (
               <Text
                 x={x}

@@ -10,7 +10,7 @@ import { ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { Sheet } from "../../kit/canvas/sheet.tsx";
 import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Trail } from "../../kit/shapes/trail.tsx";
-import { COMPACT, FULL, type WiringLayout, layOut, type PlacedWiringPod, type Rows } from "./layout.ts";
+import { FULL, type WiringLayout, layOut, type PlacedWiringPod } from "./layout.ts";
 import { AddressedPod, Devices, RoutingLabel } from "./node.tsx";
 import { RouteSigns } from "./route-signs.tsx";
 import type { WiringPicture } from "./wiring.ts";
@@ -18,44 +18,30 @@ import type { WiringPicture } from "./wiring.ts";
 /** Shares of the run. */
 const PLUGGED_IN = 0.3;
 const ARRIVED = 0.92;
-/** A compact figure has nothing to plug in, so its ping starts this early. */
-const COMPACT_START = 0.05;
 const SWITCH = { width: 64, height: 30 };
-const ROUTER_LABEL = { indent: 22, rise: 25 };
+const ROUTER_LABEL_RISE = 25;
 /** Its two halves meet left of the middle, because the second is the longer one. */
 const CAPTION = { shift: 24, rise: 9, gap: 8 };
 /** From the end of the last packet's path. */
 const CHECK = { atPod: -23, atNode: 22, drop: 19, xMin: 11 };
 const CROSS = { beforeDevice: 24, beforeSwitch: SWITCH.width / 2 + 10 };
 
-interface Options {
-  /** For a figure in the text, with one Pod on each node that is already plugged in. */
-  readonly compact?: boolean;
-}
-
-type Props = DrawingProps<WiringPicture, Options>;
+type Props = DrawingProps<WiringPicture>;
 
 export function Drawing(props: Props): ReactNode {
-  const rows = props.options.compact === true ? COMPACT : FULL;
-  return <Sheet height={rows.height}>{(width) => <Scene {...props} rows={rows} width={width} />}</Sheet>;
+  return <Sheet height={FULL.height}>{(width) => <Scene {...props} width={width} />}</Sheet>;
 }
 
-function Scene({
-  data,
-  options,
-  share,
-  rows,
-  width,
-}: Props & { readonly rows: Rows; readonly width: number }): ReactNode {
-  const { compact = false } = options;
+function Scene({ data, share, width }: Props & { readonly width: number }): ReactNode {
+  const rows = FULL;
   const layout = layOut(data, width, rows);
   const { nodes, router, linkSwitch, paths } = layout;
   // The request travels from 0 to 1, and the reply from 1 to 2.
-  const travel = progress(share, compact ? COMPACT_START : PLUGGED_IN, ARRIVED) * data.packets.length;
+  const travel = progress(share, PLUGGED_IN, ARRIVED) * data.packets.length;
   const hasFailed = travel > 0 && data.packets[0]?.isDelivered === false;
   const senders = data.packets.map(({ stops }) => stops[0]?.node);
   const hasRouter = nodes.some(({ route }) => route !== undefined);
-  const newest = compact ? undefined : nodes[0]?.pods.at(-1);
+  const newest = nodes[0]?.pods.at(-1);
   const builtOf = (pod: PlacedWiringPod): number => (pod === newest ? progress(share, 0, PLUGGED_IN) : 1);
   return (
     <>
@@ -63,7 +49,7 @@ function Scene({
       {nodes.map((node) => (
         <g key={node.name}>
           <Devices node={node} rows={rows} builtOf={builtOf} hasFailed={hasFailed} />
-          {node.route !== undefined && (compact || senders.includes(node.name)) ? (
+          {node.route !== undefined && senders.includes(node.name) ? (
             <RouteSigns node={node} rows={rows} ink={sentInk(node.name, data, travel)} />
           ) : (
             <RoutingLabel node={node} rows={rows} />
@@ -73,7 +59,7 @@ function Scene({
       {paths.map((points, index) => (
         <Trail key={index} points={points} share={progress(travel, index, index + 1)} isReply={index > 0} />
       ))}
-      {hasRouter ? <Router {...router} compact={compact} /> : null}
+      {hasRouter ? <Router {...router} /> : null}
       {nodes.map((node) => (
         <g key={node.name}>
           <Icon kind="router" x={node.spine} y={rows.routing} look="outline" />
@@ -96,12 +82,11 @@ function sentInk(node: string, { packets: [request, reply] }: WiringPicture, tra
   return travel > 1 && reply?.stops[0]?.node === node ? INK.good : undefined;
 }
 
-function Router({ x, y, compact }: Point & Required<Options>): ReactNode {
-  const label = compact ? { x: x + ROUTER_LABEL.indent, y } : { x, y: y - ROUTER_LABEL.rise };
+function Router({ x, y }: Point): ReactNode {
   return (
     <>
       <Icon kind="router" x={x} y={y} ink={INK.quiet} scale={0.9} />
-      <Label {...label} anchor={compact ? "start" : "middle"} ink={INK.quiet}>
+      <Label x={x} y={y - ROUTER_LABEL_RISE} ink={INK.quiet}>
         {placesText.router()}
       </Label>
     </>

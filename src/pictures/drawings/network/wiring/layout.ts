@@ -6,7 +6,6 @@ import type { WiringStop, WiredNode, WiredPod, WiringPicture } from "./wiring.ts
 export type Rows = Readonly<Record<"pod" | "cable" | "bridge" | "routing" | "uplink" | "link" | "height", number>>;
 
 export const FULL: Rows = { pod: 77, cable: 117, bridge: 146, routing: 206, uplink: 258, link: 304, height: 340 };
-export const COMPACT: Rows = { pod: 51, cable: 85, bridge: 110, routing: 153, uplink: 192, link: 226, height: 260 };
 
 export interface PlacedWiringPod extends WiredPod {
   readonly x: number;

@@ -53,7 +53,7 @@ interface SignProps extends Point {
   readonly ink: string | undefined;
 }
 
-export function Sign({ x, y, direction, target, via, ink }: SignProps): ReactNode {
+function Sign({ x, y, direction, target, via, ink }: SignProps): ReactNode {
   return (
     <g color={ink}>
       <path
