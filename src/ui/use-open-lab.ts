@@ -42,6 +42,11 @@ export function useOpenLab(id: string): OpenLab {
   };
 }
 
+/** Whether a lab hides the page. */
+export function useIsCovered(): boolean {
+  return new URLSearchParams(useLocation().search).has("lab");
+}
+
 /** A lab keeps the page's anchor, because a change of it would scroll the page and drop the focus. */
 export function withoutMoment(hash: string): string {
   return hash.startsWith(MOMENT_PREFIX) ? "" : hash;

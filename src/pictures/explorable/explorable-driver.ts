@@ -22,8 +22,6 @@ export interface DriverState {
   readonly status: "still" | "loading" | "ready";
   /** Whether the reader waits for the engine to load. */
   readonly isAwaited: boolean;
-  /** Whether the figure is still as the server rendered it. */
-  readonly isServed: boolean;
   readonly hasActed: boolean;
   readonly failure: string | undefined;
 }
@@ -69,7 +67,6 @@ export class Driver {
       isPlaying: false,
       status: "still",
       isAwaited: false,
-      isServed: true,
       hasActed: false,
       failure: undefined,
     };
@@ -102,7 +99,6 @@ export class Driver {
     this.mayMove = mayMove && (this.isLive() || this.card.spec.seconds !== undefined);
     if (this.nextShare !== undefined) this.nextShare = this.startingShare(0);
     this.play(this.mayMove);
-    this.update({ isServed: false });
   };
 
   readonly play = (isPlaying: boolean): void => {

@@ -7,9 +7,10 @@ import type { Explorable, ExplorableCard, Values } from "../../runtime/protocol/
 import { exploreText } from "../text/explore.ts";
 import { NamesContext, PointedNameContext, usePointedName } from "../drawings/kit/shapes/names.ts";
 import { ControlField } from "./controls.tsx";
+import { LiveFrame, ServedFrames } from "./frames.tsx";
 import { Marked } from "./marked.tsx";
 import { Outcome } from "./outcome.tsx";
-import { Pictures } from "./pictures.tsx";
+import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Player } from "../../ui/player/player.tsx";
 import type { Playback } from "../../ui/player/use-playback.ts";
@@ -25,12 +26,14 @@ interface Props {
   readonly card: ExplorableCard;
   /** On a page of its own, the title is the page's, and the address holds the settings. */
   readonly isAlone?: boolean;
+  /** Whether the reader sees it before its code has loaded. */
+  readonly isOpening?: boolean;
   /** The settings that the reader chose before this code had loaded. */
   readonly takeSettings?: () => Values;
 }
 
 /** The content of an explorable's figure. It starts the engine when it needs it to play, or the reader comes near its controls. */
-export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props): ReactNode {
+export function ExplorableFigure({ card, isAlone = false, isOpening = isAlone, takeSettings }: Props): ReactNode {
   const { spec } = card;
   const [element, driving] = useDriver(card);
   const { driver, state, isInView } = driving;
@@ -52,6 +55,8 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
   const pointedName = usePointedName();
   const display = displayOf(spec, state.snapshot, state.share);
   const hasClock = (spec.speed ?? spec.seconds) !== undefined;
+  const isHydrated = useIsHydrated();
+  const frame = { spec, share: display.share, ...driving };
   const isReady = isInView && !needsEngine && !state.isAwaited;
   return (
     <NamesContext value={spec.names}>
@@ -59,7 +64,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         ref={element}
         className="view explore"
         data-status={isReady ? "ready" : state.status}
-        data-served={state.isServed && hasClock && !needsEngine ? "" : undefined}
+        data-in-view={isInView ? "" : undefined}
         data-needs-engine={needsEngine ? "" : undefined}
         onPointerMove={state.failure === undefined ? driver.start : undefined}
         onFocus={driver.start}
@@ -67,7 +72,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         <Head spec={spec} isAlone={isAlone} query={query} {...driving} />
         <div className="explore-stage" role="group" aria-label={spec.alt} aria-busy={state.isAwaited}>
           <PointedNameContext value={pointedName}>
-            <Pictures spec={spec} share={display.share} {...driving} />
+            {isHydrated ? <LiveFrame {...frame} /> : <ServedFrames {...frame} isOpening={isOpening} />}
           </PointedNameContext>
         </div>
         <div className="explore-bar">

@@ -1,9 +1,10 @@
-import { type RefObject, useEffect, useRef, useState } from "react";
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { Driver, type DriverState } from "./explorable-driver.ts";
 import { connectEngine } from "./explorable-engine.ts";
 import type { ExplorableCard } from "../../runtime/protocol/explorable.ts";
 import { recordedEngine } from "./recorded-engine.ts";
 import { useMayMove } from "../../ui/use-motion.ts";
+import { useIsCovered } from "../../ui/use-open-lab.ts";
 
 /** A tab that was hidden does not make up for the time. */
 const TICK_MILLIS_MAX = 250;
@@ -23,14 +24,16 @@ export function useDriver(card: ExplorableCard): readonly [RefObject<HTMLDivElem
   );
   // With `useSyncExternalStore`, every frame would restart the transitions that hydrate the page's labs and quizzes.
   const [state, setState] = useState(driver.current);
-  useEffect(() => driver.subscribe(() => setState(driver.current())), [driver]);
+  useLayoutEffect(() => driver.subscribe(() => setState(driver.current())), [driver]);
   const element = useRef<HTMLDivElement>(null);
-  const [isInView, setInView] = useState(false);
+  const [isInWindow, setInWindow] = useState(false);
+  const isInView = !useIsCovered() && isInWindow;
   const mayMove = useMayMove();
-  useEffect(() => driver.allowMotion(mayMove), [driver, mayMove]);
+  // This rewinds the run before its ending is painted.
+  useLayoutEffect(() => driver.allowMotion(mayMove), [driver, mayMove]);
   useEffect(() => {
     const rootMargin = card.spec.seconds === undefined ? "0px" : WELL_IN_VIEW;
-    const observer = new IntersectionObserver((entries) => setInView(entries.at(-1)?.isIntersecting === true), {
+    const observer = new IntersectionObserver((entries) => setInWindow(entries.at(-1)?.isIntersecting === true), {
       rootMargin,
     });
     if (element.current !== null) observer.observe(element.current);

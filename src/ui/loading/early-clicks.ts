@@ -31,6 +31,8 @@ function clickOn(target: Element): Click | undefined {
 function selectorOf(element: Element): string {
   const parent = element.parentElement;
   if (parent === null || element.matches("[data-place]")) return "";
+  // The served frames of a figure are replaced by a single one.
+  if (element.matches("[data-frame]")) return `${selectorOf(parent)}>*`;
   const siblings = [...parent.children].filter(({ localName }) => localName === element.localName);
   return `${selectorOf(parent)}>${element.localName}:nth-of-type(${siblings.indexOf(element) + 1})`;
 }

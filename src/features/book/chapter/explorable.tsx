@@ -1,6 +1,7 @@
-import { useLocation } from "@docusaurus/router";
 import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
 import { Island } from "../../../ui/loading/island.tsx";
+import { whenNear } from "../../../ui/loading/when-near.ts";
+import { useIsCovered } from "../../../ui/use-open-lab.ts";
 
 const Loaded = lazy(async () => ({ default: (await import("../gallery/loaded-explorable.tsx")).LoadedExplorable }));
 
@@ -10,31 +11,30 @@ interface Props {
   readonly isOpening?: boolean;
 }
 
-/** An `explorable` block of a chapter. It stays as it was served, without any code of its own, until it is in view. On a small screen, or if it needs the engine to play, it also waits for the reader to act. */
+/** An `explorable` block of a chapter. It stays as it was served, without any code of its own, until it comes near the window. On a small screen, or if it needs the engine to play, it also waits for the reader to act. */
 export function Explorable({ id, isOpening = false }: Props): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const [isReached, setReached] = useState(false);
-  // `?lab=` opens a lab over the whole window: see `useOpenLab`. Keys pressed there must not start a hidden engine.
-  const isCovered = new URLSearchParams(useLocation().search).has("lab");
+  // Keys pressed in a lab must not start a hidden engine.
+  const isCovered = useIsCovered();
   useEffect(() => {
     const element = figure.current;
     if (element === null || isReached || isCovered) return undefined;
     const listeners = new AbortController();
-    const observer = new IntersectionObserver((entries) => setReached(entries.some((entry) => entry.isIntersecting)));
-    const watch = (): void => observer.observe(element);
+    const watch = (): void => {
+      const stop = whenNear(element, () => setReached(true));
+      listeners.signal.addEventListener("abort", stop);
+    };
     for (const type of ["pointermove", "pointerdown", "keydown", "focusin", "scroll"])
       document.addEventListener(type, watch, { signal: listeners.signal, once: true });
     const needsEngine = element.querySelector("[data-needs-engine]") !== null;
     if (scrollY > 0 || (!needsEngine && matchMedia("(min-width: 1200px)").matches)) watch();
-    return () => {
-      listeners.abort();
-      observer.disconnect();
-    };
+    return () => listeners.abort();
   }, [isReached, isCovered]);
   return (
     <figure ref={figure} data-explorable={id} data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
       <Island name={`explorable-${id}`} waiting={null} hydrates={isReached ? "now" : "never"}>
-        <Loaded id={id} />
+        <Loaded id={id} isOpening={isOpening} />
       </Island>
     </figure>
   );
@@ -45,7 +45,7 @@ export function InlineExplorable({ id, isOpening = false }: Props): ReactNode {
   return (
     <figure data-explorable={id} data-inline="" data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
       <Island name={`explorable-${id}`} waiting={null}>
-        <Loaded id={id} />
+        <Loaded id={id} isOpening={isOpening} />
       </Island>
     </figure>
   );

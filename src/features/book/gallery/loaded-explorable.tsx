@@ -8,7 +8,7 @@ function figureOf(id: string): Element | null {
 }
 
 /** Replaces the server-rendered figure, and keeps any settings that the reader has already changed in it. */
-export function LoadedExplorable({ id }: { readonly id: string }): ReactNode {
+export function LoadedExplorable({ id, isOpening }: { readonly id: string; readonly isOpening: boolean }): ReactNode {
   const card = useExplorableCard(id);
   const [takeSettings] = useState(() => {
     const inputs = Array.from(figureOf(id)?.querySelectorAll<HTMLInputElement>("[data-control]") ?? []);
@@ -22,5 +22,5 @@ export function LoadedExplorable({ id }: { readonly id: string }): ReactNode {
           ]),
       );
   });
-  return <ExplorableFigure card={card} takeSettings={takeSettings} />;
+  return <ExplorableFigure card={card} isOpening={isOpening} takeSettings={takeSettings} />;
 }

@@ -1,17 +1,26 @@
 // An SVG in real pixels, so that a drawing is laid out again for each width and its text keeps its size.
-import type { ReactNode, RefObject } from "react";
+import { type Context, createContext, type ReactNode, type RefObject, use } from "react";
 import type { Values } from "../../../../runtime/protocol/explorable.ts";
 import type { Size } from "../../../views/geometry.ts";
 import { useSize } from "../../../views/use-size.ts";
 import "./canvas.css";
 
-const SERVER_WIDTH = 590;
+/** What a drawing is drawn for until it has measured its box, as on the server. */
+interface Unmeasured {
+  readonly width: number;
+  /** Its SVG has a size but no content. */
+  readonly isHollow?: boolean;
+}
+
+export const UnmeasuredContext: Context<Unmeasured> = createContext({ width: 590 });
+
 /** Below this width, a drawing uses its layout for phones. */
 export const NARROW = 480;
 
 export function useWidth(max: number = Infinity): readonly [RefObject<HTMLDivElement | null>, number] {
   const [element, size] = useSize();
-  return [element, Math.min(size?.width ?? SERVER_WIDTH, max)];
+  const { width } = size ?? use(UnmeasuredContext);
+  return [element, Math.min(width, max)];
 }
 
 const BOX = { widthMax: 760, height: 300 };
@@ -33,6 +42,7 @@ interface SvgProps extends Size {
 export function Svg(props: SvgProps): ReactNode {
   const { width, height, className = "", isNarrow = width < NARROW, controls, children, ...rest } = props;
   const isHidden = rest["aria-hidden"];
+  const isDrawn = use(UnmeasuredContext).isHollow !== true;
   return (
     <svg
       className={`drawing-svg ${className}`}
@@ -42,8 +52,8 @@ export function Svg(props: SvgProps): ReactNode {
       {...rest}
       aria-hidden={controls === undefined ? isHidden : undefined}
     >
-      {controls === undefined ? children : <g aria-hidden={isHidden}>{children}</g>}
-      {controls}
+      {isDrawn && (controls === undefined ? children : <g aria-hidden={isHidden}>{children}</g>)}
+      {isDrawn && controls}
     </svg>
   );
 }
