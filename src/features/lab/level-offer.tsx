@@ -31,7 +31,7 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
   usePlaceInText(frame, useOpenLab(id).isShown);
   const [picture, setPicture] = useState<ReactNode>();
   useEffect(() => {
-    // If this fails, the box has no picture. Starting the level tries again and reports the error.
+    // If this fails, the level's number stands in for its picture. Starting the level tries again and reports the error.
     const showPicture = (): void => void loadPicture(card).then(setPicture, () => undefined);
     return whenNear(frame.current, showPicture);
   }, [card]);
@@ -54,7 +54,7 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
         <Prose text={card.words.task} />
       </div>
       <div className="level-box-picture" aria-hidden="true" inert>
-        <LoadBoundary>{picture}</LoadBoundary>
+        <LoadBoundary>{picture ?? <b>{number}</b>}</LoadBoundary>
       </div>
       <LevelButton level={id} className="button-main lab-open series-play" aria-describedby={headingId}>
         {isSolved ? seriesText.playAgain() : seriesText.play()}
