@@ -23,7 +23,8 @@ const MOMENT_PREFIX = "#at=";
 
 export function useOpenLab(id: string): OpenLab {
   const history = useHistory<{ readonly isFromChapter?: boolean } | undefined>();
-  const { pathname, search, hash, state } = useLocation<{ readonly isFromChapter?: boolean } | undefined>();
+  const { pathname, search, hash } = useLocation();
+  const isOpenedByButton = useIsOpenedByButton();
   const query = new URLSearchParams(useIsHydrated() ? search : "");
   // A chapter's own cluster is in the dock without being named.
   const shownId = query.get("lab") ?? (isPlayground(id) ? null : query.get("dock"));
@@ -38,8 +39,13 @@ export function useOpenLab(id: string): OpenLab {
     link: isShown && hasMoment ? hash.slice(MOMENT_PREFIX.length) : undefined,
     show: () =>
       isShown ? undefined : history.push({ ...chapterLocation, search: `?lab=${id}`, state: { isFromChapter: true } }),
-    hide: () => (state?.isFromChapter === true ? history.goBack() : history.replace(chapterLocation)),
+    hide: () => (isOpenedByButton ? history.goBack() : history.replace(chapterLocation)),
   };
+}
+
+/** Whether a button of this page opened the lab, and not a link. The history keeps this across a reload. */
+export function useIsOpenedByButton(): boolean {
+  return useLocation<{ readonly isFromChapter?: boolean } | undefined>().state?.isFromChapter === true;
 }
 
 /** Whether a lab hides the page. */

@@ -67,6 +67,26 @@ nextQuestion:
   source: c4ez9g
   linted: 1loxz6
   text: 接下来：面试题
+readOn:
+  source: bowwl1
+  linted: ryvbof
+  text: 继续阅读
+restOfSection:
+  source: ym6rl5
+  linted: wy4ogc
+  text: 本节余下的内容
+orLevel:
+  source: to5gym
+  linted: twl2w4
+  text: 或者挑战第 {number} 关：{title}
+orFinale:
+  source: zdjm53
+  linted: g8uxum
+  text: 或者挑战最终关：{title}
+orQuestion:
+  source: lwkuga
+  linted: eif0xw
+  text: 或者回答面试题
 explain:
   source: 8pn8j9
   linted: r2qdfh

@@ -8,6 +8,7 @@ import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { loadBenchCard } from "../../../ui/loading/use-card.ts";
 import { useAnswerPath } from "../../../ui/use-is-embedded.ts";
 import type { RunningLab } from "../state/use-loop.ts";
+import { useWayBack, type WayBack } from "../state/use-way-back.ts";
 import { levelText } from "../text/level.ts";
 import { LevelLink } from "./level-link.tsx";
 import type { NumberedLevel, Onward } from "../model/levels/onward.ts";
@@ -23,7 +24,8 @@ interface Props {
 
 /**
  * The large link after a win. It leads to the next level, which it prepares meanwhile. After the last level, it leads
- * to the job interview question with which each series ends.
+ * to the job interview question with which each series ends. Someone who came from the chapter is led back to it first,
+ * because its next section teaches what the next level needs.
  */
 export function NextLevel({ lab: { card, session }, onward: { next, isEnding } }: Props): ReactNode {
   const nextId = isEnding ? undefined : next?.id;
@@ -33,6 +35,14 @@ export function NextLevel({ lab: { card, session }, onward: { next, isEnding } }
     return () => clearTimeout(timer);
   }, [session, nextId]);
   const questionPath = useAnswerPath(card.id);
+  const wayBack = useWayBack(card.id);
+  if (wayBack !== undefined)
+    return (
+      <>
+        <ChapterLink {...wayBack} />
+        <SecondLink next={isEnding ? undefined : next} questionPath={questionPath} />
+      </>
+    );
   if (isEnding || next === undefined)
     return (
       <Link className="level-next" to={questionPath}>
@@ -47,6 +57,32 @@ export function NextLevel({ lab: { card, session }, onward: { next, isEnding } }
   return (
     <LevelLink className="level-next" level={next.id}>
       <Teaser key={next.id} next={next} transition={followsDirectly ? leadOnOf(card) : ""} />
+    </LevelLink>
+  );
+}
+
+function ChapterLink({ path, heading }: WayBack): ReactNode {
+  return (
+    <Link className="level-next" to={path}>
+      <span>
+        <small>{levelText.readOn()}</small> <b>{heading ?? levelText.restOfSection()}</b>
+      </span>
+      <kbd aria-hidden="true">Enter</kbd>
+    </Link>
+  );
+}
+
+function SecondLink({ next, questionPath }: Pick<Onward, "next"> & { readonly questionPath: string }): ReactNode {
+  if (next === undefined)
+    return (
+      <Link className="level-second" to={questionPath}>
+        {levelText.orQuestion()}
+      </Link>
+    );
+  const { id, number, title, isFinale } = next;
+  return (
+    <LevelLink className="level-second" level={id}>
+      {isFinale ? levelText.orFinale({ title }) : levelText.orLevel({ number, title })}
     </LevelLink>
   );
 }

@@ -37,6 +37,8 @@ export function usePlaceInText(boxRef: RefObject<HTMLElement | null>, isShown: b
     const wasClosedByLink = history.action === "PUSH";
     const anchor = wasClosedByLink ? document.getElementById(location.hash.slice(1)) : null;
     const startButton = box.querySelector<HTMLElement>(".lab-open");
+    // The router does not scroll if the address had this anchor already.
+    anchor?.scrollIntoView({ behavior: "instant" });
     if (anchor !== null) returnTo({ place: anchor, focused: anchor.querySelector("a") ?? startButton });
     else if (opener?.isConnected === true) returnTo({ place: opener, focused: opener });
     else returnTo({ place: box, focused: startButton });
