@@ -76,7 +76,7 @@ export function ExplorableFigure({ card, isAlone = false, isOpening = isAlone, t
           </PointedNameContext>
         </div>
         <div className="explore-bar">
-          {hasClock ? <Player playback={playbackOf(driving)} /> : null}
+          {hasClock ? <Player playback={{ ...playbackOf(driving), ...(!isHydrated && { share: 0 }) }} /> : null}
           <Controls spec={spec} {...driving} />
         </div>
         <Outcome card={card} state={state} display={display} />

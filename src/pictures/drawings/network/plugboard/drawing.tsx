@@ -1,5 +1,5 @@
 import "../../kit/canvas/sheet.css";
-import "./plugboard.lazy.css";
+import "./plugboard.css";
 import type { CSSProperties, ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";

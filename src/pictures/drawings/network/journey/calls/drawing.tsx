@@ -1,4 +1,4 @@
-import "./calls.lazy.css";
+import "./calls.css";
 import { type ReactNode, useState } from "react";
 import { journeyText } from "../../../../text/journey.ts";
 import type { DrawingProps, Verdict } from "../../../contract.ts";

@@ -1,4 +1,4 @@
-import "./calls.lazy.css";
+import "./calls.css";
 import type { ReactNode } from "react";
 import { journeyText } from "../../../../text/journey.ts";
 import { arrowOf, stopsOf, titleOf } from "../stops.ts";
