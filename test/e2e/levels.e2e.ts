@@ -87,12 +87,12 @@ test("a series is played to its end, and its download earns the same points", AX
   for (const lab of levels) {
     const bench = await waitForLab(page, lab.id);
     await solveLab(bench, lab);
-    if (lab !== levels.at(-1)) await bench.locator(".level-next").press("Enter");
+    if (lab !== levels.at(-1)) await bench.locator(".level-second").press("Enter");
   }
   const bench = await waitForLab(page, levels.at(-1)!.id);
   await expect(bench).toContainText("Series complete!");
   expect([...(await axe(page, ".studio")), ...(await axeInDark(page, ".studio"))]).toEqual([]);
-  await expect(bench.locator(".level-next")).toContainText("the interview question");
+  await expect(bench.locator(".level-second")).toContainText("the interview question");
   await openMenu(bench);
   const button = bench.getByRole("button", { name: "Download all levels" });
   const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);

@@ -78,6 +78,8 @@ test("a level's box has its picture, opens it, gets the learner back and shows t
   await page.goto(path);
   const box = await scrollToHydrated(labOf(page, lab!.id));
   await expect(box.locator(".lab-picture svg").first()).toBeVisible();
+  const label = (await box.locator(".lab-picture text").first().boundingBox())!;
+  expect(label.height).toBeGreaterThan(10);
   expect(await axe(page, ".level-box")).toEqual([]);
   await solveLab(await startLab(box), lab!);
   await closeLab(await moveTo(page, next!.id));
@@ -162,4 +164,35 @@ test("a series' answer fits the window, its missed points enter the review, and 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as Markdown" }).click();
   expect(readFileSync(await (await download).path(), "utf8")).toContain("3. The kubelet runs the **preStop hook**");
+});
+
+test("a win leads back to the chapter that the learner came from, and otherwise to the next level", async ({
+  page,
+}) => {
+  const [lab, next] = readLevels("termination").map(({ id }) => allLabs.find((other) => other.id === id)!);
+  const bench = page.locator(`[data-bench="${lab!.id}"]`);
+  const heading = page.locator(`.place:has([data-lab="${lab!.id}"]) ~ h2`).first();
+  const readOn = async (): Promise<void> => {
+    await expect(bench.locator(".level-second")).toHaveAttribute("href", `/termination/?lab=${next!.id}`);
+    await bench.getByRole("link", { name: /^Read on/ }).click();
+    await expect(bench).toBeHidden();
+    await expect.poll(async () => (await heading.boundingBox())!.y).toBeLessThan(150);
+    await expect(heading).toBeInViewport();
+    await expect(heading.getByRole("link")).toBeFocused();
+  };
+  await page.goto("/termination/");
+  await solveLab(await startLab(labOf(page, lab!.id)), lab!);
+  await readOn();
+  await page.goBack();
+  await readOn();
+  // The address has the section's anchor already.
+  await startLab(labOf(page, lab!.id));
+  await readOn();
+  await page.goBack();
+  await page.reload();
+  await readOn();
+
+  await page.goto(`/termination/?lab=${lab!.id}`);
+  await expect(bench.locator(".level-next")).toContainText("Next: level 2");
+  await expect(bench.locator(".level-second")).toHaveCount(0);
 });
