@@ -77,6 +77,17 @@ test("a figure's handover outlines no goal, and has a face for each request that
   expect(story!.customers!.filter(({ isOk }) => !isOk)).toHaveLength(Number(values["lost"]));
 });
 
+test("a figure whose orders are lost shows no smiling customers", () => {
+  expect(lanes("grace-runs-out").story!.customers).toBeUndefined();
+});
+
+test("kept connections are cut at the exit, unless the application closes them after SIGTERM", () => {
+  const [cut, closed] = ["serve", "close-connections"].map((mode) => lanes("connection-outlasts-the-hook", { mode }));
+  expect(cut!.story!.connections).toEqual({ until: expect.closeTo(7000, -3), areCut: true });
+  expect(closed!.story!.connections).toEqual({ until: expect.closeTo(5000, -3), areCut: false });
+  expect(lanes("hook-waits-for-the-proxy").story!.connections).toBeUndefined();
+});
+
 test("the label of lost work has its own number, which cropping cannot change", () => {
   const { harm } = play(SHUTDOWN).pictures[0] as LanesPicture;
   expect(harm!.text).toEqual({ key: "unfinished", value: 3 });

@@ -36,9 +36,9 @@ meta.description:
   linted: gokbt9
   text: 空闲
 (top)/explorable1.results.0.text:
-  source: k2knt2
-  linted: issbph
-  text: '**<<lost>> 个请求失败了**。Pod 已经停止，流量却还在涌来。'
+  source: 8fgdxc
+  linted: j7xauo
+  text: '**<<lost>> 个请求失败了**。应用已经退出，流量却还在涌来。'
 (top)/explorable1.results.1.text:
   source: 6pvpfs
   linted: jqg9cw
@@ -61,9 +61,9 @@ one-deletion-starts-two-independent-sequences/explorable1.title:
   linted: kehwia
   text: 信号抢先一步
 one-deletion-starts-two-independent-sequences/explorable1.caption:
-  source: fuu5bj
-  linted: hlr377
-  text: 放大来看被删除的 Pod，每张脸代表一个发给它的请求。
+  source: xpyqds
+  linted: qvmywi
+  text: 放大来看被删除的 Pod，每张脸代表一个在删除之后到达的请求。
 one-deletion-starts-two-independent-sequences/explorable1.alt:
   source: 10m0qr
   linted: j1wtyc
@@ -175,9 +175,9 @@ the-grace-period/explorable1.title:
   linted: t2gr8k
   text: 钩子和收尾共用一个期限
 the-grace-period/explorable1.caption:
-  source: 2s0fv1
-  linted: rwc1fb
-  text: 休眠 3 秒之后，这个应用还需要 6 秒来保存订单。
+  source: xk5d5p
+  linted: as93xy
+  text: preStop 休眠 3 秒之后，收尾还需要 6 秒来保存八个订单。
 the-grace-period/explorable1.alt:
   source: rkzqkg
   linted: duoc44
@@ -319,9 +319,9 @@ kept-connections/explorable1.title:
   linted: gixtkl
   text: 休眠再久，连接也还在
 kept-connections/explorable1.caption:
-  source: bbx1uz
-  linted: pfwp5j
-  text: 休眠已经远远长于 kube-proxy 的滞后，但这些客户端一直复用连接。
+  source: ys9fua
+  linted: f7lwoo
+  text: 休眠已经远远长于 kube-proxy 的滞后，但这些客户端一直不断开连接。
 kept-connections/explorable1.alt:
   source: tl4pga
   linted: byzw17

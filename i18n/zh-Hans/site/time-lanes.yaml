@@ -94,10 +94,6 @@ ended:
   source: n7skbk
   linted: ufv307
   text: 不再重启
-stopping:
-  source: 7t660n
-  linted: igygf6
-  text: 正在关闭
 keepsRunning:
   source: 1j1tfm
   linted: 74o6dr
@@ -490,6 +486,14 @@ goalReleased:
   source: 241lsc
   linted: wuyejs
   text: 目标：零丢失，{value} 秒内全部换新
+goalReady:
+  source: yhhru4
+  linted: 8hknrw
+  text: 目标：始终有 {value} 个就绪
+goalNoKill:
+  source: vyt26b
+  linted: s5aafu
+  text: 目标：不出现 SIGKILL
 goalExit:
   source: b6xsmq
   linted: 4jde5d
@@ -522,10 +526,18 @@ notFound:
   source: emi2sc
   linted: vpfk1r
   text: 找不到 {value}
-exiting:
-  source: x8i8kj
-  linted: zkm4ob
-  text: 退出中
+connectionsOpen:
+  source: iayokz
+  linted: cy74vk
+  text: 连接仍保持
+connectionsClosed:
+  source: l5sivp
+  linted: zu0bus
+  text: 连接已关闭
+connectionsCut:
+  source: ftebb0
+  linted: 61hwz0
+  text: 连接被切断
 stillRuns:
   source: p2xpy2
   linted: rdtrc6

@@ -89,7 +89,7 @@ test("a short phase has the same pattern whatever else the picture has", () => {
     return drawTimeline(timelineOfLanes(picture as never), 60).at(-1);
   };
   expect(legendOf(["serving", "shutdown"])).toBe("█ serving · \\ shutdown");
-  expect(legendOf(["exiting", "stillRouted"])).toBe("\\ exiting · » still routed");
+  expect(legendOf(["shutdown", "stillRouted"])).toBe("\\ shutdown · » still routed");
 });
 
 test("a rollout shows old against new Pods, and when it ends", () => {
@@ -113,12 +113,12 @@ function drawPod(bars: readonly (readonly [from: number, to: number, key: string
 test("a Pod's row ends at its exit, and what the page writes after that is an event", () => {
   const killed = drawPod(
     [
-      [0, 10_000, "exiting"],
+      [0, 10_000, "shutdown"],
       [10_000, 12_500, "cutOff"],
     ],
     { at: 10_000, isSent: true },
   );
-  expect(killed).toEqual(["Pod  [exiting           ]", "10 s SIGKILL · 10 s cut off, 2.5 s too early"]);
+  expect(killed).toEqual(["Pod  [shutdown          ]", "10 s SIGKILL · 10 s cut off, 2.5 s too early"]);
   const failed = drawPod([
     [0, 5000, "serving"],
     [5000, 20_000, "hookFailed"],

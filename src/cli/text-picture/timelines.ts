@@ -39,8 +39,6 @@ const PHRASE_PATTERNS: Readonly<Record<string, string>> = {
   pauseOf: "▒",
   longPause: "▒",
   shutdown: "\\",
-  stopping: "\\",
-  exiting: "\\",
   failing: PATTERNS.failing,
   notSignaled: "?",
   routed: ">",

@@ -46,7 +46,7 @@ function laneOf({ name, sigtermAt, exitAt }: Stop, length: number): Lane {
     icon: "process",
     bars: [
       { from: 0, to: Math.min(sigtermAt, exitAt), tone: "good", text: { key: "running" } },
-      { from: sigtermAt, to: exitAt, tone: "wait", text: { key: "stopping" } },
+      { from: sigtermAt, to: exitAt, tone: "wait", text: { key: "shutdown" } },
       { from: exitAt, to: length, tone: "plain", isHollow: true, text: { key: "exited" } },
     ],
   };

@@ -63,12 +63,21 @@ export function handoverLanes(
   };
   const { grace } = followed.life;
   const lanes = grace === undefined ? joiningLanes(handover) : leavingLanes(handover, grace);
-  // A chapter's figure sets no task, so it outlines no goal.
-  const goal = figure === undefined ? lanes.goal : undefined;
+  const picture = { ...withRequests(lanes, requests, handover), isMet: isSolved };
   return {
-    data: { ...withRequests(lanes, requests, handover), goal, isMet: isSolved },
+    data: figure === undefined ? picture : asFigure(picture),
     facts: grace === undefined ? {} : shutdownFacts(shutdownOf(followed.run, followed.life, grace)),
   };
+}
+
+/**
+ * A chapter's figure sets no task, so it outlines no goal. One with orders is about those, and leaves out the faces
+ * unless a request fails, because a smiling crowd would say that all is well.
+ */
+function asFigure({ goal: _goal, ...picture }: LanesPicture): LanesPicture {
+  const { story } = picture;
+  if (story?.orders === undefined || story.lost > 0) return picture;
+  return { ...picture, story: { ...story, customers: undefined } };
 }
 
 /** Ranks a Pod by how badly it fares: its lost requests first, and then what else has happened to it. */

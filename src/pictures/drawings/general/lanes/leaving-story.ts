@@ -6,6 +6,9 @@ import type { Handover } from "./handover-model.ts";
 import type { PodStory } from "./model.ts";
 import { programsOf, type ShutdownTimes } from "./shutdown.ts";
 
+/** A connection is known to be open only when it carries a request, and the next one may follow this much later. */
+const REQUEST_GAP_MILLIS = 500;
+
 export function leavingStory(handover: Handover, shutdown: ShutdownTimes, window: Span): PodStory {
   const { run, life, routing, options, lostByAllPods } = handover;
   const [mainProgram, childProgram] = programsOf(run, life, shutdown.grace.from);
@@ -18,9 +21,18 @@ export function leavingStory(handover: Handover, shutdown: ShutdownTimes, window
     routedAt: routing.routed[0]?.from,
     // The program that keeps the signal from the application.
     wrapper: isSignalWithheld ? mainProgram : undefined,
+    connections: connectionsOf(handover, shutdown),
   };
   if (!isRunningAtDeletion(handover)) return { ...story, states: [{ at: window.from, state: "failing" }] };
   return { ...story, states: statesOf(shutdown, window), orders: ordersOf(shutdown, options.orders) };
+}
+
+function connectionsOf({ routing, ownLosses }: Handover, { exitAt, ending }: ShutdownTimes): PodStory["connections"] {
+  const { hasKeptConnections, keptUntil } = routing;
+  if (!hasKeptConnections) return undefined;
+  const lastUntilExit = keptUntil > exitAt - REQUEST_GAP_MILLIS;
+  if (lastUntilExit && ending === "running") return { until: undefined, areCut: false };
+  return { until: Math.min(keptUntil, exitAt), areCut: lastUntilExit && ownLosses.length > 0 };
 }
 
 /** A learner's mistake can leave the Pod without a running container. */
@@ -32,7 +44,7 @@ function statesOf({ sigtermAt, exitAt, ending, workDoneAt }: ShutdownTimes, wind
   const states: PodStory["states"] = [
     { at: window.from, state: "serving" },
     { at: 0, state: "hook" },
-    { at: sigtermAt, state: workDoneAt === undefined ? "notSignaled" : "stopping" },
+    { at: sigtermAt, state: workDoneAt === undefined ? "notSignaled" : "shutdown" },
   ];
   // The run may end during the hook, and then there was no SIGTERM.
   if (ending === "running") return states.filter(({ at }) => at < exitAt);

@@ -95,8 +95,7 @@ function processBars(
   // If the signal never reached the application, it does not shut down, so there is no time at which it would be done.
   if (workDoneAt === undefined) return [serving, hook, { ...afterSigterm, tone: "wait", text: { key: "notSignaled" } }];
 
-  const key = ending === "killed" ? "exiting" : "shutdown";
-  const shuttingDown: LaneBar = { ...afterSigterm, tone: "leave", text: { key } };
+  const shuttingDown: LaneBar = { ...afterSigterm, tone: "leave", text: { key: "shutdown" } };
   if (ending === "running") return [serving, hook, shuttingDown];
   // After a complete shutdown, this bar has no length.
   const cutOff: LaneBar = { from: exitAt, to: workDoneAt, tone: "bad", isHollow: true, text: { key: "cutOff" } };

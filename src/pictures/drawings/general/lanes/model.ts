@@ -92,7 +92,7 @@ export type StoryPodState =
   | "noTraffic"
   /** SIGTERM was sent, but has not reached the application. */
   | "notSignaled"
-  | "stopping"
+  | "shutdown"
   /** It has exited on SIGTERM. */
   | "signaled"
   | "exited"
@@ -112,10 +112,19 @@ export interface PodStory {
   /** How many requests all Pods together have lost. */
   readonly lost: number;
   readonly sigtermAt?: number;
-  /** This Pod's requests, each drawn as a customer's face. */
-  readonly customers?: readonly Outcome[];
+  /** This Pod's requests since its deletion or creation, each drawn as a customer's face. */
+  readonly customers?: readonly Outcome[] | undefined;
+  /** The customers' keep-alive connections, if they outlast kube-proxy's rules. */
+  readonly connections?: KeptConnections | undefined;
   /** The shutdown's work in equal parts, each drawn as an order that is saved or lost at its time. */
   readonly orders?: readonly Outcome[] | undefined;
+}
+
+export interface KeptConnections {
+  /** Undefined if they are still open when the run ends. */
+  readonly until: number | undefined;
+  /** Whether the application's exit ends them while requests are in progress. */
+  readonly areCut: boolean;
 }
 
 /** The states of a rollout's Pods, stacked in this order from the bottom. `newPod` and `oldPod` are ready. */

@@ -3,7 +3,7 @@ import type { ComponentProps, ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import { Expression, Face, type Mood } from "../../kit/cluster/face.tsx";
 import { during, mix } from "../../kit/layout/motion.ts";
-import { placeAt, Pod } from "../../kit/shapes/shapes.tsx";
+import { placeAt, Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { Sheet } from "../../kit/canvas/sheet.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Confetti } from "./confetti.tsx";
@@ -13,6 +13,8 @@ const ROWS = { middle: 60, floor: 110 };
 const CAPTION = { height: 26, drop: 11, stateFromScale: 0.7 };
 const POD = { radius: 40, face: 25, shell: 52, room: 66 };
 const CROWD_HEIGHT = 100;
+const CABLES = { room: 100, gap: 10, rows: [46, 60, 74], plug: 3, snap: 16, captionY: 12 };
+const CABLE_INKS = { connectionsOpen: INK.act, connectionsClosed: INK.quiet, connectionsCut: INK.bad };
 const ORDERS = { pitchMax: 44, rowPitch: 50 };
 /** How long a customer takes to arrive, the signal to strike, or an order to catch fire. */
 const MOVE_MILLIS = 500;
@@ -26,8 +28,8 @@ const MOODS: Readonly<Record<StoryPodState, Mood>> = {
   serving: "happy",
   hook: "happy",
   noTraffic: "waiting",
-  notSignaled: "happy",
-  stopping: "waiting",
+  notSignaled: "waiting",
+  shutdown: "waiting",
   signaled: "asleep",
   exited: "asleep",
   killedWithCode: "dead",
@@ -50,11 +52,12 @@ export function PodScene({ height, ...rest }: Omit<Props, "scale"> & { readonly 
     <Sheet height={height}>
       {(room) => {
         const width = room / props.scale;
-        const { customers, orders } = props.story;
-        const x = width * (customers !== undefined && orders === undefined ? 0.8 : 0.5);
+        const x = width * podShareOf(props.story);
+        const crowdEnd = x - POD.room - (props.story.connections === undefined ? 0 : CABLES.room);
         return (
           <g transform={`scale(${props.scale})`}>
-            <Crowd {...props} left={4} right={x - POD.room} />
+            <Crowd {...props} left={4} right={crowdEnd} />
+            <Connections {...props} left={crowdEnd + CABLES.gap} right={x - POD.radius} />
             <g transform={placeAt({ x, y: ROWS.middle }, 1)}>
               <Keeper {...props} />
               <Signal {...props} />
@@ -67,6 +70,12 @@ export function PodScene({ height, ...rest }: Omit<Props, "scale"> & { readonly 
   );
 }
 
+/** The Pod moves aside if only one of its sides has something to show. */
+function podShareOf({ customers, orders }: PodStory): number {
+  if (orders === undefined) return customers === undefined ? 0.5 : 0.8;
+  return customers === undefined ? 0.3 : 0.5;
+}
+
 function Caption({ x, y, scale, ...label }: ComponentProps<typeof Label> & Pick<Props, "scale">): ReactNode {
   return (
     <g transform={placeAt({ x, y }, 1 / scale)}>
@@ -75,13 +84,14 @@ function Caption({ x, y, scale, ...label }: ComponentProps<typeof Label> & Pick<
   );
 }
 
-function Crowd({ story: { customers, lost }, now, isMet, scale, left, right }: PartProps): ReactNode {
+function Crowd({ story: { customers, connections, lost }, now, isMet, scale, left, right }: PartProps): ReactNode {
   if (customers === undefined) return null;
   const room = right - left;
   const rows = Math.max(2, Math.round(Math.sqrt((customers.length * CROWD_HEIGHT) / room)));
   const columns = Math.ceil(customers.length / rows);
   const pitch = Math.min(CROWD_HEIGHT / rows, room / columns);
-  const middle = (left + right) / 2;
+  // Customers stand at the ends of their connections.
+  const middle = connections === undefined ? (left + right) / 2 : right - (columns * pitch) / 2;
   const lostSoFar = lost - customers.filter(({ at, isOk }) => !isOk && at > now).length;
   const served = isMet ? "delighted" : "happy";
   const calm = customers.length === 0 ? timeLanesText.noRequests() : timeLanesText.requests();
@@ -96,6 +106,36 @@ function Crowd({ story: { customers, lost }, now, isMet, scale, left, right }: P
       })}
       <Caption x={middle} y={ROWS.floor} scale={scale} font="bold" ink={lostSoFar > 0 ? INK.bad : INK.plain}>
         {lostSoFar > 0 ? timeLanesText.failed({ value: lostSoFar }) : calm}
+      </Caption>
+    </>
+  );
+}
+
+/** Cables from the customers to the Pod. Those that the application closes fade, and those that its exit cuts snap. */
+function Connections({ story: { connections }, now, scale, left, right }: PartProps): ReactNode {
+  if (connections === undefined) return null;
+  const { until = Infinity, areCut } = connections;
+  const ending = areCut ? "connectionsCut" : "connectionsClosed";
+  const state = now < until ? "connectionsOpen" : ending;
+  const ink = CABLE_INKS[state];
+  const middle = (left + right) / 2;
+  const gap = state === "connectionsCut" ? CABLES.snap * during(now, until, until + MOVE_MILLIS) : 0;
+  return (
+    <>
+      {CABLES.rows.map((y) => (
+        <g key={y} stroke={ink} fill={ink}>
+          <path
+            d={`M${left} ${y}H${middle - gap}M${middle + gap} ${y}H${right}`}
+            strokeWidth={state === "connectionsClosed" ? 1.5 : 3}
+            strokeDasharray={state === "connectionsClosed" ? "3 6" : undefined}
+          />
+          <circle cx={left} cy={y} r={CABLES.plug} />
+          <circle cx={right} cy={y} r={CABLES.plug} />
+        </g>
+      ))}
+      {gap > 0 ? <ResultBadge x={middle} y={ROWS.middle} isGood={false} scale={gap / CABLES.snap} /> : null}
+      <Caption x={middle} y={CABLES.captionY} scale={scale} ink={ink}>
+        {timeLanesText[state]()}
       </Caption>
     </>
   );

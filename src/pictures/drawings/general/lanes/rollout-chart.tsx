@@ -8,6 +8,7 @@ import { GoalBadge, GoalLabel, GoalOutline } from "../../kit/shapes/goal.tsx";
 import { Chart, useScale } from "./chart.tsx";
 import { Confetti } from "./confetti.tsx";
 import { Bands, Breach, Killed, Legend, Member } from "./rollout-pod.tsx";
+import { reducedTo, type RolloutStep, stepOf } from "./rollout-step.ts";
 import type { RolloutPicture, RolloutColumn, LanesPicture } from "./model.ts";
 import { Label, LINE_PITCH } from "./parts.tsx";
 
@@ -33,21 +34,24 @@ interface Props {
 
 type ColumnProps = Props & { readonly column: RolloutColumn };
 
-export function RolloutChart(props: Props): ReactNode {
-  const { data, rollout, now, size } = props;
+export function RolloutChart(whole: Props): ReactNode {
+  const { data, now, size } = whole;
+  const step = data.isMet === true ? undefined : stepOf(whole.rollout);
+  const rollout = step === undefined ? whole.rollout : reducedTo(step, whole.rollout);
+  const props = { ...whole, rollout };
   const ticks = rollout.columns.map(({ at }) => at);
   return (
     <Chart window={data.window} now={now} height={size.height} gutter={GUTTER} margin={MARGIN} ticks={ticks}>
       <Key {...props} />
       <Columns {...props} />
-      <Deadline {...props} />
+      {step === undefined || step === "deadline" ? <Deadline {...props} /> : <StepGoal {...props} step={step} />}
       {rollout.columns.map((column) => (
         <g key={column.at}>
           <Crowd {...props} column={column} />
           <Stack {...props} column={column} />
         </g>
       ))}
-      <Bounds {...props} />
+      {step === undefined || step === "ready" || rollout.podsMax !== undefined ? <Bounds {...props} /> : null}
       <Result {...props} />
     </Chart>
   );
@@ -166,6 +170,23 @@ function Bounds({ rollout }: Props): ReactNode {
     <>
       {bound(endpoints, "readyMin", isShort)}
       {podsMax === undefined ? null : bound(podsMax, "maximum", isCrowded)}
+    </>
+  );
+}
+
+/** The outline of the rows that a step is about: the Pods that must be ready, the faces, or the Pods that leave. */
+function StepGoal({ rollout, step }: Props & { readonly step: Exclude<RolloutStep, "deadline"> }): ReactNode {
+  const { left, right, bottom } = useScale();
+  const { top, y } = useGrid(rollout);
+  const { from, to, text } = {
+    ready: { from: y(rollout.endpoints), to: bottom, text: timeLanesText.goalReady({ value: rollout.endpoints }) },
+    requests: { from: top, to: top + CROWD.height, text: timeLanesText.goalServe() },
+    shutdown: { from: top, to: y(rollout.replicas), text: timeLanesText.goalNoKill() },
+  }[step];
+  return (
+    <>
+      <GoalOutline box={{ x: left, y: from, width: right - left, height: to - from }} isMet={false} />
+      <GoalLabel x={(left + right) / 2} y={top - LABEL_LIFT} text={text} isMet={false} />
     </>
   );
 }

@@ -96,7 +96,7 @@ function programNameOf(command: string): string {
 
 function mainLane(title: string, { grace, sigtermAt, exitAt, ending, workDoneAt }: ShutdownTimes): Lane {
   const isShuttingDown = workDoneAt !== undefined;
-  const key = isShuttingDown ? "stopping" : "keepsRunning";
+  const key = isShuttingDown ? "shutdown" : "keepsRunning";
   const bars: readonly LaneBar[] = [
     { from: 0, to: grace.from, tone: "good" },
     { from: grace.from, to: sigtermAt, tone: "good", text: { key: "hook" } },

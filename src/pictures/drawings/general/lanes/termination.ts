@@ -64,7 +64,7 @@ export function listeningBars(run: SampledRun, life: PodLife): readonly LaneBar[
     const container = life.activityAt(sample)?.container;
     // Before SIGTERM, the container's own state, such as `starting`, says why it does not listen.
     if (isBeforeSigterm) return container?.state;
-    return container === undefined ? "exited" : "stopping";
+    return container === undefined ? "exited" : "shutdown";
   });
   return spans.map(({ value: state, ...span }) => {
     const listens = state === "serving" || state === "hook";
