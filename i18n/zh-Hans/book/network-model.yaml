@@ -33,10 +33,6 @@ meta.description:
   source: r5gcm9
   linted: 6krcxa
   text: 旧
-(top)/explorable1.pictures.0.tables.0.label:
-  source: 3ca4mc
-  linted: ynblbv
-  text: 日志里的调用方
 (top)/explorable1.results.0.text:
   source: s50rpd
   linted: vyj3c6

@@ -17,9 +17,9 @@ const TIMES = { disaster: [0.14, 0.24], firstVote: [0.34, 0.5], write: [0.66, 0.
 const VOTE_INTERVAL = 0.07;
 /** The part of a vote's flight in which it fills its gap. */
 const LANDING = [0.8, 1] as const;
-const HEIGHT = 320;
+const HEIGHT = 286;
 const CITY = { nameY: 10, bracketEnd: 32, bracketHeight: 8 };
-const WRITE = { y: 274, labelY: 306, marginShare: 0.11, goalRadius: 12 };
+const WRITE = { y: 246, labelY: 275, marginShare: 0.11, goalRadius: 12 };
 const GAP = { pitchMax: 76, spacing: 6, height: 30 };
 
 interface Options {

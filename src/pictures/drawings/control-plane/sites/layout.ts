@@ -21,7 +21,7 @@ interface Layout {
   readonly members: readonly PlacedMember[];
 }
 
-const BUILDING = { roof: 48, floor: 206, margin: 3 };
+const BUILDING = { roof: 48, floor: 198, margin: 3 };
 const CITY_GAP_SHARE = 0.04;
 const MEMBER = { y: 144, radius: 27, narrowRadius: 24, margin: 2 };
 /** How far the members of a zigzag are above and below their row, in radii. */
