@@ -83,6 +83,13 @@ test("a connection that is still unexplained shows no other connection's envelop
   expect(textAt(0)).toContain("kept by externalTrafficPolicy: Local");
 });
 
+test("the finale adds the way to payments only once shop is reached", () => {
+  const tunnel = "ssh worker-2 bridge fdb replace 02:00:00:00:00:01 dev flannel.1 dst 192.168.64.3";
+  const [first, second] = [[], [tunnel]].map((commands) => markupOf(draw("whole-trip", commands).data));
+  expect(first).not.toMatch(/payments|router/);
+  expect(second).toContain("Goal: payments");
+});
+
 function markupOf(data: CallsPicture, changes: Partial<ComponentProps<typeof CallsDrawing>> = {}): string {
   const props = { data, share: 1, size: { width: 590, height: 420 }, onClick: () => undefined, ...changes };
   return renderToStaticMarkup(createElement(CallsDrawing, props));

@@ -1,4 +1,9 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { CallsDrawing } from "../../src/pictures/drawings/network/journey/calls/drawing.tsx";
+import type { CallsPicture } from "../../src/pictures/drawings/network/journey/calls/model.ts";
+import { turnOf } from "../../src/pictures/drawings/network/journey/turns.ts";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
 import { layOut } from "../../src/pictures/drawings/network/journey/layout.ts";
 import { strandedGateway } from "../../src/pictures/drawings/network/journey/obstacles.tsx";
@@ -7,7 +12,7 @@ import type { IngressPicture } from "../../src/pictures/drawings/traffic/ingress
 import type { JourneyOptions, Trip } from "../../src/pictures/drawings/network/journey/journey.ts";
 import { journeyOf } from "../../src/pictures/drawings/network/journey/map.ts";
 import type { JourneyPicture } from "../../src/pictures/drawings/network/journey/reader.ts";
-import { run, specs } from "./play.ts";
+import { play, run, specs } from "./play.ts";
 
 function draw(id: string, settings: Values = {}) {
   const { pictures, values } = run(id, settings);
@@ -169,4 +174,59 @@ test("on a phone, the places of a map leave room for a badge between them", () =
   const { spots } = layOut(draw("first-failing-test").places, options, 340);
   for (const [index, a] of spots.entries())
     for (const b of spots.slice(index + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(56);
+});
+
+test.each<[string, Values, string]>([
+  ["three-stops-in-a-node", { sender: "node" }, "0 1 2 move end"],
+  ["rule-before-route", {}, "move 0 rewrite 1 move move end"],
+  ["source-on-the-way-out", {}, "move 0 1 rewrite move rewrite move end"],
+  ["source-on-the-way-out", { to: "10.244.1.2" }, "move 0 move move end"],
+])("in %s with %j, the request reads the tables in their place among its changes", (id, settings, order) => {
+  const { beats } = draw(id, settings).trips[0]!;
+  expect(beats.map((beat) => (beat.kind === "read" ? beat.table : beat.kind)).join(" ")).toBe(order);
+});
+
+test("a node's stops light up one at a time, and none before the packet has come", () => {
+  const { trips, places } = draw("three-stops-in-a-node");
+  const layout = layOut(places, {}, 700);
+  const turns = Array.from({ length: 101 }, (_, percent) =>
+    [0, 1, 2].map((table) => turnOf(table, "worker-1", packetsAt(trips, layout, percent / 100))).join(" "),
+  );
+  expect([...new Set(turns)]).toEqual([
+    "ahead ahead ahead",
+    "current ahead ahead",
+    "over current ahead",
+    "over over current",
+    "over over over",
+  ]);
+});
+
+test("the figure on DNS rests on the answer", () => {
+  const { connections, shownAtEnd, trips } = run("queries-before-the-call").pictures[0] as CallsPicture;
+  expect(trips.slice(...connections[shownAtEnd]!.trips).at(-1)?.says).toBe("10.96.0.80");
+});
+
+test.each([
+  ["after", true],
+  ["before", false],
+])("with calls and the fault %s, a wall is drawn: %s", (fault, stands) => {
+  const spec = specs.get("what-the-capture-sees")!;
+  const picture = {
+    view: "journey",
+    map: spec.pictures[0]!["map"],
+    calls: [{ command: "kubectl exec web -- curl -sS -m 1 10.96.0.80", to: "api" }],
+    walls: [
+      {
+        label: "firewall",
+        between: ["worker-2", "api"],
+        command: "ssh worker-2 iptables -S | grep 'j DROP' | grep 10.244.1.2",
+      },
+    ],
+    tests: [{ label: "Ping the node", at: [0, 0], command: "ping -c 1 worker-2" }],
+  };
+  const data = play({ ...spec, pictures: [picture] }, { fault }).pictures[0] as CallsPicture;
+  const props = { data, share: 1, size: { width: 700, height: 420 }, onClick: () => undefined };
+  const markup = renderToStaticMarkup(createElement(CallsDrawing, props));
+  expect(markup.includes("firewall")).toBe(stands);
+  expect(markup).toContain("Ping the node");
 });

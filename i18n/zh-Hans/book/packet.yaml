@@ -452,6 +452,10 @@ snat/explorable1.pictures.0.tables.0.label:
   source: 631hmz
   linted: nro9y9
   text: 1. 发往 10.0.0.0/8
+snat/explorable1.pictures.0.tables.0.note:
+  source: 0bf257
+  linted: a3evpj
+  text: 无匹配
 snat/explorable1.pictures.0.tables.1.label:
   source: y2hq7y
   linted: aiik9n
@@ -502,17 +506,17 @@ way-in/explorable1.controls.host.label:
   linted: fnucib
   text: 主机名
 way-in/explorable1.pictures.0.map.0.label:
-  source: bfsx1o
-  linted: 9nz2eq
-  text: 控制器
-way-in/explorable1.pictures.0.map.4.label:
   source: plqolr
   linted: e2fia5
   text: 访客
-way-in/explorable1.pictures.0.map.5.label:
+way-in/explorable1.pictures.0.map.1.label:
   source: c169d5
   linted: xvrdxu
   text: 负载均衡器
+way-in/explorable1.pictures.0.map.3.label:
+  source: bfsx1o
+  linted: 9nz2eq
+  text: 控制器
 way-in/explorable1.results.0.text:
   source: yxcj82
   linted: j8f4tx

@@ -29,10 +29,9 @@ test("each connection of a trip is listed, up to the one that fails", () => {
   const [tunnel] = labOf("packet/whole-trip")!.solution.commands;
   expect(drawn("packet/whole-trip", [tunnel])).toMatchInlineSnapshot(`
     "Request · Host: shop.example.com  192.0.2.50 → 203.0.113.10
-      visitor › router › load balancer › worker-2 (rewrites “to” 10.244.1.2)
-      › controller ✓
+      visitor › load balancer › worker-2 (rewrites “to” 10.244.1.2) › controller ✓
     Reply  10.244.1.2 → 192.0.2.50
-      controller › worker-2 (rewrites “from” 203.0.113.10) › router › visitor ✓
+      controller › worker-2 (rewrites “from” 203.0.113.10) › visitor ✓
     Request  10.244.1.2 → 10.244.0.2
       controller › worker-2 (wraps 192.168.64.4 → 192.168.64.3) › worker-1 (unwraps)
       › shop ✓

@@ -71,7 +71,15 @@ picture:
     - { name: worker-1, at: [1, 1.35], narrowAt: [1.25, 1.35], icon: server, nameAbove: false, from: [shop] }
     - { name: worker-2, at: [3, 1.35], narrowAt: [2.7, 1.35], icon: server, nameAbove: false, from: [worker-1] }
     - { name: ingress-controller, label: controller, at: [4, 1.35], nameAbove: false, from: [worker-2] }
-    - { name: payments, address: 198.51.100.7, at: [0, 0.15], icon: server, nameAbove: true, from: [gateway] }
+    - {
+        name: payments,
+        address: 198.51.100.7,
+        at: [0, 0.15],
+        icon: server,
+        nameAbove: true,
+        from: [gateway],
+        after: shop,
+      }
     - {
         name: gateway,
         label: router,
@@ -81,6 +89,7 @@ picture:
         icon: router,
         nameAbove: true,
         from: [worker-1],
+        after: shop,
       }
     - {
         name: balancer,

@@ -16,6 +16,7 @@ interface PlaceOptions {
   readonly directFrom?: readonly string[];
   readonly bridgeOf?: string;
   readonly ifUsed?: boolean;
+  readonly after?: string;
   readonly nameAbove?: boolean;
   readonly label?: string;
   readonly note?: (typeof NOTES)[number];
@@ -32,6 +33,7 @@ interface TableOptions {
   readonly command: string;
   readonly note?: string;
   readonly by?: "request" | "reply";
+  readonly inTurn?: boolean;
   readonly test?: string;
   readonly bypassed?: string;
 }
@@ -102,6 +104,7 @@ const PLACE = mapping("A place.", ["name", "at"], {
   directFrom: texts("With calls, a packet to or from these places is drawn without the place that it only passes."),
   bridgeOf: text("With calls, it is this node's bridge, which the frames of the places in its from cross."),
   ifUsed: flag("With calls, it is drawn only if a packet passes it."),
+  after: text("With calls, it is drawn only once a request reaches that place, or a packet passes this one."),
   nameAbove: flag("Puts its name above or below it at every width, clear of its wires."),
   label: shown("Replaces its name."),
   note: choice("Its tag says why it rewrites the source too, or that only requests pass it.", NOTES),
@@ -121,6 +124,7 @@ const TABLE = mapping("What a place knows.", ["label", "of", "at", "command"], {
   command: text("Prints the entry."),
   note: shown("Replaces an empty entry."),
   by: choice("The direction that reads or writes the entry, by default both.", ["request", "reply"]),
+  inTurn: flag("A request waits at the place to read such tables in their order. Each is blank until then."),
   test: text("A command that gives the entry a check or a cross."),
   bypassed: text("A command that succeeds if packets skip the table."),
 });

@@ -92,7 +92,7 @@ export type TripOutcome =
   | "dropped";
 
 /** One event of a trip. */
-export type Beat = Move | Rewrite | Wrap | Unwrap | Ask | End;
+export type Beat = Move | Read | Rewrite | Wrap | Unwrap | Ask | End;
 
 interface AtPlace {
   /** The id of the place where the packet is after the event. */
@@ -107,6 +107,13 @@ interface Move extends AtPlace {
   readonly copies: readonly string[];
   /** Whether it travels through a tunnel, inside another packet. */
   readonly isWrapped: boolean;
+}
+
+/** The place consults one of its tables. */
+interface Read extends AtPlace {
+  readonly kind: "read";
+  /** Its index in the option `tables`. */
+  readonly table: number;
 }
 
 /** NAT replaces one of the packet's addresses with `value`. */

@@ -54,7 +54,7 @@ function Loopback({ packet, layout }: PacketProps): ReactNode {
 /** Rings spread from a place while it changes the packet or calls for a neighbor. */
 function Ripples({ packet, layout }: PacketProps): ReactNode {
   const beat = packet.beats.at(-1);
-  if (beat === undefined || beat.kind === "move" || beat.kind === "end") return null;
+  if (beat === undefined || beat.kind === "move" || beat.kind === "read" || beat.kind === "end") return null;
   const { x, y } = spotOf(layout, beat.at);
   const spread = beat.kind === "ask" ? (beat.done * RIPPLE.askCount) % 1 : beat.done;
   const reach = beat.kind === "ask" ? RIPPLE.askReach : RIPPLE.reach;

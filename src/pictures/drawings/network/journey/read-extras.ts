@@ -1,27 +1,36 @@
 // Reads what a lab's options add to the journey drawing's map: a subnet, routes, the results of test commands,
 // firewalls and tables. A place is a Pod, node or router on that map, and a wire is a line between two places.
-import { contains, exec, formatIpv4, type NamespaceView, parseCidr, parseIpv4, sizeOf } from "@workbook/engine";
-import type { RecordedRun } from "../../contract.ts";
+import {
+  contains,
+  exec,
+  formatIpv4,
+  type NamespaceView,
+  parseCidr,
+  parseIpv4,
+  sizeOf,
+  type World,
+} from "@workbook/engine";
 import type { AnnotatedJourney, Subnet } from "./annotations.ts";
 import type { Journey, JourneyOptions, Wire } from "./journey.ts";
 import { tableOf } from "./read-tables.ts";
 import { ownerOf } from "./recognize.ts";
 
 export function readExtras(
-  { start, execution: { world } }: RecordedRun,
+  worlds: Readonly<Record<"before" | "after", World>>,
   { subnetOf, routesTo, tests = [], walls = [], tables = [] }: JourneyOptions,
   journey: Journey,
   namespaces: readonly NamespaceView[],
 ): Omit<AnnotatedJourney, keyof Journey> {
-  const succeeds = ({ command }: { readonly command: string }): boolean => exec(world, command).exitCode === 0;
+  const succeeds = ({ command }: { readonly command: string }): boolean => exec(worlds.after, command).exitCode === 0;
+  const isOnMap = (wire: Wire): boolean => wire.every((end) => journey.places.some(({ id }) => id === end));
   return {
     ...(subnetOf !== undefined && { subnet: subnetAround(subnetOf, namespaces, journey) }),
-    ...(routesTo !== undefined && { routes: routesToward(routesTo, namespaces) }),
+    ...(routesTo !== undefined && { routes: routesToward(routesTo, namespaces).filter(isOnMap) }),
     passed: tests.map(succeeds),
     // A wall is a firewall rule. It stands if its command, which looks for that rule, succeeds.
     standing: walls.map(succeeds),
     // A table shows an entry, such as a route, as it is before and after the run.
-    tables: tables.map((table) => tableOf(table, { before: start, after: world }, journey.places, namespaces)),
+    tables: tables.map((table) => tableOf(table, worlds, journey.places, namespaces)),
   };
 }
 

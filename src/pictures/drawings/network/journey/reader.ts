@@ -10,6 +10,7 @@ import type { Journey, JourneyOptions } from "./journey.ts";
 import { journeyOf, namespacesOf } from "./map.ts";
 import { readExtras } from "./read-extras.ts";
 import { timeTrips, unsentShare } from "./timing.ts";
+import { withTurns } from "./turns.ts";
 
 export interface JourneyPicture extends AnnotatedJourney {
   /** The network with only the drawn request, for the view that lists its every step. */
@@ -34,13 +35,15 @@ function journeyPictureOf(run: RecordedRun, options: JourneyOptions): PictureRes
   const exchange = view.exchanges.findLast((candidate) => matchesFilter(candidate, options.packet));
   const journey = journeyOf(view, exchange, options);
   const whyNothingWasSent = exchange === undefined ? errorOfLastCommand(run) : undefined;
+  const extras = readExtras({ before: run.start, after: run.execution.world }, options, journey, namespacesOf(view));
   const data = {
     ...journey,
+    trips: withTurns(journey.trips, extras.tables, options.tables),
     ...(whyNothingWasSent !== undefined && { unsent: whyNothingWasSent }),
-    ...readExtras(run, options, journey, namespacesOf(view)),
+    ...extras,
     trace: { ...view, exchanges: exchange === undefined ? [] : [exchange] },
   };
-  return { data, facts: {}, reveal: whenOutcomeShows(journey, options) };
+  return { data, facts: {}, reveal: whenOutcomeShows(data, options) };
 }
 
 /** How far the animation has played, from 0 to 1, when the last packet's end or the command's error appears. */

@@ -17,7 +17,7 @@ export function stopsOf({ start, beats }: Trip, places: readonly Place[], words:
   const stops: { name: string; notes: string[] }[] = [{ name: nameOf(start), notes: [] }];
   for (const beat of beats) {
     if (beat.kind === "move") stops.push({ name: nameOf(beat.at), notes: [] });
-    else stops.at(-1)?.notes.push(describe(beat, words));
+    else if (beat.kind !== "read") stops.at(-1)?.notes.push(describe(beat, words));
   }
   return stops;
 }
@@ -31,7 +31,7 @@ export function arrowOf({ source, destination }: Addresses): string {
   return `${source} → ${destination}`;
 }
 
-function describe(beat: Exclude<Beat, { kind: "move" }>, words: Words): string {
+function describe(beat: Exclude<Beat, { kind: "move" | "read" }>, words: Words): string {
   switch (beat.kind) {
     case "rewrite":
       return `${words[`tag.${beat.side}`]()} ${beat.value}`;

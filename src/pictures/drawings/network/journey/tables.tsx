@@ -9,7 +9,9 @@ import type { TableOptions } from "./journey.ts";
 import { type JourneyLayout, spotOf, WIDE_TEXT_SCALE } from "./layout.ts";
 import type { Table } from "./read-tables.ts";
 import { type Packet, visitTo } from "./scene.ts";
+import { turnOf } from "./turns.ts";
 
+const BLANK = "…";
 const HEIGHT = 44;
 const PADDING = 8;
 const MARGIN = { left: 10, right: 12 };
@@ -18,6 +20,7 @@ const BASELINES = { label: 17, entry: 35 };
 const STEM = { cornerGap: 15, bend: 8 };
 
 export interface PlacedTable extends Table, TableOptions {
+  readonly index: number;
   readonly box: Box;
 }
 
@@ -44,7 +47,7 @@ export function placeTables(
     const width = Math.max(...widths) * (isNarrow ? 1 : WIDE_TEXT_SCALE) + 2 * PADDING;
     const { x, y } = layout.pointOf(isNarrow ? (option.narrowAt ?? option.at) : option.at);
     const left = clamp(x - width / 2, MARGIN.left, layout.width - width - MARGIN.right);
-    return [{ ...table, ...option, box: { x: left, y: y - HEIGHT / 2, width, height: HEIGHT } }];
+    return [{ ...table, ...option, index, box: { x: left, y: y - HEIGHT / 2, width, height: HEIGHT } }];
   });
 }
 
@@ -54,17 +57,35 @@ interface Props {
   readonly layout: JourneyLayout;
 }
 
+interface TableState extends ReturnType<typeof visitTo> {
+  readonly words: readonly string[];
+  /** Stands in for no words. */
+  readonly note?: string | undefined;
+}
+
+function stateOf(
+  { inTurn, index, place, by, before, after, note }: PlacedTable,
+  packets: Props["packets"],
+): TableState {
+  if (inTurn !== true) {
+    const visit = visitTo(place, packets, by);
+    return { ...visit, words: visit.isReached ? after : before, note };
+  }
+  const turn = turnOf(index, place, packets);
+  if (turn === "ahead") return { isReached: false, lane: undefined, words: [] };
+  return { isReached: true, lane: turn === "current" ? "request" : undefined, words: after, note };
+}
+
 export function TableMark({ table, packets, layout }: Props): ReactNode {
   const nameOf = useNames();
-  const { box, label, note = "…", passed } = table;
-  const { isReached, lane } = visitTo(table.place, packets, table.by);
-  const words = isReached ? table.after : table.before;
+  const { box, label, passed } = table;
+  const { isReached, lane, words, note = BLANK } = stateOf(table, packets);
   const spot = spotOf(layout, table.place);
   const x = box.x + box.width / 2;
   const stemX = Math.abs(spot.x - x) < box.width / 2 - STEM.cornerGap ? spot.x : x;
   const isBeside = spot.nameAbove !== undefined && spot.y > box.y && spot.y < box.y + HEIGHT;
   const stem = isBeside ? `M${x} ${spot.y}H${spot.x}` : `M${stemX} ${box.y + HEIGHT}v${STEM.bend}H${spot.x}V${spot.y}`;
-  if (table.isBypassed) return <BypassedTable table={table} layout={layout} />;
+  if (table.isBypassed && (isReached || table.inTurn !== true)) return <BypassedTable table={table} layout={layout} />;
   return (
     <g className="journey-table" data-lane={isReached && passed === false ? "error" : lane}>
       {layout.isTight ? null : <path d={stem} />}
@@ -85,13 +106,19 @@ export function TableMark({ table, packets, layout }: Props): ReactNode {
   );
 }
 
-/** It has no wire to its place, and its entry is struck out. */
-function BypassedTable({ table: { box, label, before }, layout }: Omit<Props, "packets">): ReactNode {
+/** It has no wire to its place, and its entry is struck out. It is no fault if a table before it has decided. */
+function BypassedTable({ table: { box, label, before, inTurn }, layout }: Omit<Props, "packets">): ReactNode {
   const x = box.x + box.width / 2;
   const y = box.y + BASELINES.entry;
   return (
     <g fill="var(--quiet)">
-      <rect {...box} rx={5} fill="var(--surface)" stroke="var(--bad)" strokeDasharray="4 4" />
+      <rect
+        {...box}
+        rx={5}
+        fill="var(--surface)"
+        stroke={inTurn === true ? "var(--edge)" : "var(--bad)"}
+        strokeDasharray="4 4"
+      />
       <text x={x} y={box.y + BASELINES.label}>
         {label}
       </text>

@@ -61,6 +61,7 @@ function tagsOf(beat: Packet["beats"][number], { beats, kind, lane }: Packet, la
   const { isTight } = layout;
   const { note } = spotOf(layout, at);
   switch (beat.kind) {
+    case "read":
     case "end":
       return [];
     case "wrap":

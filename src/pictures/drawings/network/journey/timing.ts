@@ -13,6 +13,7 @@ export interface TimedTrip extends Trip {
 /** How long each kind of beat takes, if a move from one place to the next takes 1. */
 const DURATIONS: Readonly<Record<Beat["kind"], number>> = {
   move: 1,
+  read: 1.4, // A place consults a table.
   rewrite: 1.8, // NAT changes an address.
   wrap: 1.6, // The packet enters a tunnel.
   unwrap: 1.2,

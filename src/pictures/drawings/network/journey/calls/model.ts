@@ -43,7 +43,7 @@ export interface CallsPicture extends AnnotatedJourney {
   /** A packet between these `ends`, a Pod and its node, is drawn with a stop at the node's `bridge`. */
   readonly bridgeDetours: readonly { readonly ends: Wire; readonly bridge: string }[];
   /** The lab's options, with the Pods' full names. */
-  readonly options: Pick<JourneyOptions, "map" | "tables" | "signs" | "aliases" | "goals">;
+  readonly options: Omit<JourneyOptions, "calls">;
   /** Whether the grader has passed the run. Undefined if the cluster that is drawn has not been graded. */
   readonly isSolved?: boolean | undefined;
   /**

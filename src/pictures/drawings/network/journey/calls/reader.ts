@@ -5,14 +5,15 @@ import type { PictureRun, Reader } from "../../../contract.ts";
 import { countWhere } from "../../../reading/measures.ts";
 import { untilChanged } from "../../../reading/sampling.ts";
 import type { Sight } from "../../../reading/sight.ts";
-import type { JourneyOptions, TableOptions } from "../journey.ts";
+import type { JourneyOptions } from "../journey.ts";
 import { namespacesOf } from "../map.ts";
-import { type Table, tableOf } from "../read-tables.ts";
+import { readExtras } from "../read-extras.ts";
+import { withTurns } from "../turns.ts";
 import { choosePlayed, collectConnections } from "./choose-connections.ts";
 import type { FollowedConnection } from "./connection.ts";
 import { followCall } from "./follow.ts";
 import { type JourneyCall, type CallsOptions, type CallsPicture, type Connection, durationsOf } from "./model.ts";
-import { type ResolvedMap, resolveMap } from "./resolve-map.ts";
+import { resolveMap } from "./resolve-map.ts";
 import { sendCall, type SentCall, sentByLearner } from "./send.ts";
 import { visibleMap } from "./visible-map.ts";
 
@@ -40,19 +41,26 @@ function readCalls(run: PictureRun, journeyOptions: JourneyOptions): CallsPictur
   const connections = hideUnseenFailures(collectConnections(options.calls, connectionsOf), sight);
   const trips = connections.flatMap((connection) => connection.trips);
   const { tables = [] } = map.options;
+  // A lab can hide a table until the learner prints it.
+  const areHidden = tables.map(({ label }) => sight.coverOf("table", label) !== undefined);
+  const journey = { ...visibleMap(map, trips), trips };
+  const extras = readExtras(firstSent, map.options, journey, namespacesOf(firstSent.view));
   return {
-    ...visibleMap(map, trips),
+    ...journey,
+    ...extras,
     shortcuts: map.shortcuts,
     bridgeDetours: map.bridgeDetours,
-    trips,
+    trips: withTurns(trips, extras.tables, tables),
     // Without any packet, the picture shows the command's error instead.
     ...(trips.length === 0 && { unsent: firstSent.error ?? "" }),
-    tables: tables.map((table) => readTable(table, firstSent, map, sight)),
+    tables: (extras.tables ?? []).map((table, index) =>
+      areHidden[index] === true ? { ...table, ...HIDDEN_TABLE } : table,
+    ),
     connections: withTripRanges(connections),
     ...choosePlayed(connections, map, options),
     options: map.options,
     isSolved: run.isSolved,
-    hasUnreadTable: tables.some((table) => isHidden(table, sight)),
+    hasUnreadTable: areHidden.includes(true),
   };
 }
 
@@ -73,16 +81,6 @@ function hideUnseenFailures(connections: readonly FollowedConnection[], sight: S
     if (cover === undefined || sender === undefined) return connection;
     return { ...connection, trips: [], cover: { ...cover, at: sender } };
   });
-}
-
-/** Reads a table, such as an ARP cache, before and after the first call. A lab can hide it until the learner prints it. */
-function readTable(table: TableOptions, firstSent: SentCall, { places }: ResolvedMap, sight: Sight): Table {
-  const content = tableOf(table, firstSent, places, namespacesOf(firstSent.view));
-  return isHidden(table, sight) ? { ...content, ...HIDDEN_TABLE } : content;
-}
-
-function isHidden({ label }: TableOptions, sight: Sight): boolean {
-  return sight.coverOf("table", label) !== undefined;
 }
 
 /** Replaces each connection's packets with their range in the picture's single list of packets. */

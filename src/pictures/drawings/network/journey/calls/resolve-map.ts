@@ -22,7 +22,7 @@ export function resolveMap(view: NetworkView, labOptions: JourneyOptions): Resol
   const fullNameOf = (name: string): string =>
     namespaces.find((namespace) => namespace.name.startsWith(`${name}-`))?.name ?? name;
   const options = withFullNames(labOptions, fullNameOf);
-  const entries = options.map;
+  const { map: entries = [] } = options;
   // `journeyOf` gets no request to follow, so it returns only the declared places and wires.
   const { places, wires } = journeyOf(view, undefined, { map: entries });
   const idOf = (name: string): string => {
@@ -53,12 +53,14 @@ function findBridges(
   };
 }
 
-/** Renames a place wherever the options refer to one: in `name`, `from`, `of` and `at`. Its label keeps the lab's name. */
+/** Renames a place wherever the options refer to one, such as in `from`. Its label keeps the lab's name. */
 function withFullNames(
-  { map = [], tables = [], goals = [], signs = [], aliases = [] }: JourneyOptions,
+  { calls: _calls, map = [], tables = [], goals = [], walls = [], subnetOf, ...others }: JourneyOptions,
   fullNameOf: (name: string) => string,
-): Required<CallsPicture["options"]> {
+): CallsPicture["options"] {
   return {
+    ...others,
+    ...(subnetOf !== undefined && { subnetOf: fullNameOf(subnetOf) }),
     map: map.map((place) => ({
       ...place,
       name: fullNameOf(place.name),
@@ -66,8 +68,7 @@ function withFullNames(
       from: place.from?.map(fullNameOf) ?? [],
     })),
     tables: tables.map((table) => ({ ...table, of: fullNameOf(table.of) })),
-    signs,
-    aliases,
+    walls: walls.map(({ between: [from, to], ...wall }) => ({ ...wall, between: [fullNameOf(from), fullNameOf(to)] })),
     goals: goals.map((goal) => ({ ...goal, at: fullNameOf(goal.at) })),
   };
 }
