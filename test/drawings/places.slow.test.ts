@@ -8,6 +8,7 @@ import { Drawing as Scores } from "../../src/pictures/drawings/scheduling/rankin
 import { Drawing as Zones } from "../../src/pictures/drawings/scheduling/zones/drawing.tsx";
 import type { DutiesPicture } from "../../src/pictures/drawings/control-plane/duties/reader.ts";
 import { roomsOf, type RoomsScene } from "../../src/pictures/drawings/pods/rooms/reader.ts";
+import type { Bakery } from "../../src/pictures/drawings/pods/bakery/model.ts";
 import type { Ranking } from "../../src/pictures/drawings/scheduling/ranking/reader.ts";
 import type { Film } from "../../src/pictures/drawings/reading/film.ts";
 import type { SightPicture } from "../../src/pictures/drawings/pods/sight/reader.ts";
@@ -25,11 +26,21 @@ test.each<[string, Values, Values]>([
     { network: false, processes: false, files: false },
   ],
   ["missing-file", {}, { missing: 1 }],
+  ["one-localhost", {}, { network: true }],
+  ["one-localhost", { together: false }, { network: false }],
+  ["one-port-80", {}, { refused: true }],
+  ["one-port-80", { second: 8080 }, { refused: false, ready: 1 }],
   ["one-volume", {}, { missing: 0 }],
+  ["one-volume", { mounted: false }, { missing: 1 }],
+  ["one-hostname", {}, { hostname: true, files: true }],
+  ["one-hostname", { together: false }, { hostname: false, files: false }],
+  ["sandbox-outlives-both", {}, { sameAddress: true, restarts: 2 }],
+  ["replaced-together", {}, { missing: 1 }],
+  ["replaced-together", { together: false }, { missing: 0 }],
   ["start-in-order", {}, { waiting: 0, ready: 1 }],
   ["start-in-order", { sidecar: false }, { waiting: 2, ready: 0 }],
   ["restart-or-replace", {}, { sameAddress: true, missing: 1, restarts: 1 }],
-  ["restart-or-replace", { event: "replace" }, { sameAddress: false, missing: 2, restarts: 0 }],
+  ["restart-or-replace", { event: "replace" }, { sameAddress: false, missing: 3, restarts: 0 }],
   ["spread-over-zones", {}, { survivors: 0, stranded: 4 }],
   ["spread-over-zones", { rule: "require" }, { survivors: 2, south: "2" }],
 ])("%s with %j", (id, settings, facts) => {
@@ -37,10 +48,12 @@ test.each<[string, Values, Values]>([
 });
 
 test("a volume keeps its file throughout a restart", () => {
-  const scenes = run("restart-or-replace").pictures[0] as RoomsScene[];
-  expect(scenes.map(({ rooms }) => rooms[0]!.files.map(({ exists }) => exists))).toEqual([
-    [true, true],
-    [false, true],
+  const last = run("restart-or-replace").pictures[0] as Bakery;
+  const scenes = [...last.earlier!, last];
+  expect(scenes.map(({ shop, files }) => [shop.state, files!.baker[0]!.quality, files!.shop[1]!.quality])).toEqual([
+    ["running", "fresh", "fresh"],
+    ["stopped", "fresh", "missing"],
+    ["running", "fresh", "missing"],
   ]);
 });
 

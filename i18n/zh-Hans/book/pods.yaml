@@ -20,16 +20,16 @@ meta.description:
   linted: khtb1k
   text: 看看文件出现在哪里。
 (top)/explorable1.alt:
-  source: u1ptxt
-  linted: w5vc8i
-  text: updater 写入一个文件，server 里却始终没有它。
+  source: et0zwh
+  linted: l1p3n2
+  text: updater 写了一个文件，它却始终没有出现在 server 里，顾客得到的是 404。
 (top)/explorable1.results.0.text:
   source: eiams2
   linted: o1ijwd
   text: 两个容器同在一个 Pod，却**只有 `updater` 有这个文件**。
 a-pod-is-a-small-host:
-  source: 3nqwko
-  linted: fker5b
+  source: um9vv7
+  linted: zxcsgz
   text: |-
     ## localhost 与网络命名空间
 
@@ -43,7 +43,33 @@ a-pod-is-a-small-host:
 
     果然是 404。不过请注意，nginx 毕竟响应了：我们访问的是 `localhost`，到达的却是另一个容器。
 
+    [[3]]
+
     隔离容器靠的是 **Linux 命名空间**（namespace），它与 Kubernetes 的命名空间无关。每种命名空间让容器对一类资源（比如网络）拥有独立的视图。不过，Pod 内的容器用的是同一个**网络命名空间**，因此只有一个 IP 地址（000-51、001-75）。它们就像同一台主机上的两个进程，互相访问既不需要名称，也不需要 Service（000-36、000-40、000-42、001-76）。
+a-pod-is-a-small-host/explorable1.title:
+  source: 36j6qx
+  linted: b1o2bu
+  text: 同一个 Pod 的容器共用一个网络
+a-pod-is-a-small-host/explorable1.caption:
+  source: 7d8o17
+  linted: jc5o54
+  text: 这里，`updater` 访问 `localhost` 的 80 端口。
+a-pod-is-a-small-host/explorable1.alt:
+  source: cnd9yh
+  linted: oqtu2u
+  text: 在同一个 Pod 里，两个容器接在同一个网络命名空间上，请求能到达 server。分在两个 Pod 里则各有各的网络命名空间，连接被拒绝。
+a-pod-is-a-small-host/explorable1.controls.together.label:
+  source: zgsecw
+  linted: ahml65
+  text: 同一 Pod
+a-pod-is-a-small-host/explorable1.results.0.text:
+  source: 5b47wz
+  linted: ng904v
+  text: '**`server` 响应了**。两个容器只有一个 IP 地址，`localhost` 自然也是同一个。'
+a-pod-is-a-small-host/explorable1.results.1.text:
+  source: 7xhvzp
+  linted: z41f7k
+  text: '**连接被拒绝**。在另一个 Pod 里，`localhost` 是另一台主机，上面没有进程在监听。'
 one-address-means-one-set-of-ports:
   source: bovtmo
   linted: mvxvow
@@ -57,6 +83,30 @@ one-address-means-one-set-of-ports:
     后到的进程只能换一个端口。API 服务器不知道进程会打开哪些端口，所以没法提醒你。边车容器如果因此崩溃，还会连累 nginx 收不到 Service 的流量，因为只有所有容器都就绪，Pod 才算就绪。
 
     [[2]]
+one-address-means-one-set-of-ports/explorable1.title:
+  source: sl68ye
+  linted: zo7kqu
+  text: 一个网络里只有一个 80 端口
+one-address-means-one-set-of-ports/explorable1.caption:
+  source: 80fgkr
+  linted: ivcwc4
+  text: '`server` 已经占用了 80 端口，现在 `updater` 也要打开一个端口。'
+one-address-means-one-set-of-ports/explorable1.alt:
+  source: g5k8k7
+  linted: ynp9n9
+  text: updater 想用 server 已经占用的 80 端口，结果崩溃了。改用 8080 端口，两个容器都能运行。
+one-address-means-one-set-of-ports/explorable1.controls.second.label:
+  source: 74szd1
+  linted: rhoay5
+  text: 它用的端口
+one-address-means-one-set-of-ports/explorable1.results.0.text:
+  source: 6a6prm
+  linted: qte3iu
+  text: '**后来的那个崩溃了**，因为端口属于整个 Pod，而且已被占用。'
+one-address-means-one-set-of-ports/explorable1.results.1.text:
+  source: xtyme9
+  linted: 063gr3
+  text: '**两个容器都在运行**，地址同是 Pod 的地址，端口各用各的。'
 volumes-are-shared-by-choice:
   source: dvcsyv
   linted: k5yp68
@@ -81,17 +131,25 @@ volumes-are-shared-by-choice/explorable1.title:
   linted: 3abw1g
   text: 文件通过卷传递
 volumes-are-shared-by-choice/explorable1.caption:
-  source: 80txfo
-  linted: bqtedv
-  text: 还是那个 Pod，多了一个卷。
+  source: layxk7
+  linted: qvqgwx
+  text: Pod 现在有了一个卷，`updater` 把它挂载到 `/out`。
 volumes-are-shared-by-choice/explorable1.alt:
-  source: qm4vm6
-  linted: 9addcq
-  text: updater 把文件写入卷，文件随即出现在 server 里。
+  source: obgkgb
+  linted: kbplex
+  text: updater 往卷里写了一个文件。如果 server 也挂载这个卷，文件就会出现在 server 里，顾客也就能拿到价格。
+volumes-are-shared-by-choice/explorable1.controls.mounted.label:
+  source: 6k851a
+  linted: fn6n9t
+  text: '`server` 也挂载'
 volumes-are-shared-by-choice/explorable1.results.0.text:
   source: pfdzwy
   linted: fs6eww
   text: '**两者看到同一个文件**，只是路径不同。'
+volumes-are-shared-by-choice/explorable1.results.1.text:
+  source: huzfph
+  linted: rzlj5e
+  text: '**还是 404**。只有挂载了卷的容器才看得到它。'
 what-a-restart-keeps:
   source: bhw2m0
   linted: o7zdi4
@@ -121,9 +179,9 @@ what-a-restart-keeps/explorable1.title:
   linted: b7uct9
   text: 换容器，还是换 Pod
 what-a-restart-keeps/explorable1.caption:
-  source: qrris1
-  linted: ft03ap
-  text: 留意两个文件和 IP 地址。
+  source: b0bn1s
+  linted: g9e9ck
+  text: 注意看 IP 地址、卷里的 `price` 和卷外的 `note`。
 what-a-restart-keeps/explorable1.alt:
   source: 0k6jn6
   linted: qbo3ax
@@ -145,12 +203,12 @@ what-a-restart-keeps/explorable1.results.0.text:
   linted: n2rvwh
   text: '**地址和卷都还在**。丢失的只有容器自己的文件。'
 what-a-restart-keeps/explorable1.results.1.text:
-  source: 04t49w
-  linted: ki5l62
-  text: '**什么都没留下**。新 Pod 有自己的沙箱，卷也是空的。'
+  source: 559rpa
+  linted: hw13b3
+  text: '**什么都没留下**。新 Pod 换了地址，卷也是空的。'
 shared-memory:
-  source: oxnua2
-  linted: 5tsvee
+  source: jbp15t
+  linted: 0sifui
   text: |-
     ## 主机名与共享内存：UTS 和 IPC
 
@@ -158,26 +216,74 @@ shared-memory:
 
     [[1]]
 
-    两者给出的都是 Pod 的名称，因为它们共用保存主机名的 **UTS** 命名空间（得名于 UNIX 分时系统）（000-47）。这个主机名只有在该 Pod 内部才能解析。
+    两者的主机名都是 Pod 的名称，因为它们共用保存主机名的 **UTS** 命名空间（得名于 UNIX 分时系统）（000-47）。这个主机名只有在该 Pod 内部才能解析。
 
     同一台主机上的进程还能通过共享内存交换数据，省去复制。所以 Pod 内的容器也共用 **IPC 命名空间**，用于进程间通信（000-46）。Linux 还会把共享内存呈现为某个目录下的文件，即使不用卷，运行时也会让这些容器共用该目录。
 
     在接下来的清单里，YAML 的 `|` 把下面缩进的各行合成一段文本，这里是一个 shell 脚本。
 
     [[2]]
+shared-memory/explorable1.title:
+  source: pvwxvi
+  linted: 0pfp2b
+  text: 同一个主机名，同一块共享内存
+shared-memory/explorable1.caption:
+  source: 7hi4li
+  linted: wdkx0u
+  text: 这次没有卷，`updater` 把价格放进了共享内存。
+shared-memory/explorable1.alt:
+  source: 4pyr2f
+  linted: 9w9q0r
+  text: 在同一个 Pod 里，两个容器的主机名都是 Pod 的名称，server 也能读到 updater 的共享内存。分在两个 Pod 里，主机名不同，共享内存也读不到。
+shared-memory/explorable1.controls.together.label:
+  source: zgsecw
+  linted: ahml65
+  text: 同一 Pod
+shared-memory/explorable1.results.0.text:
+  source: me78nw
+  linted: yb29bh
+  text: '**这两样是 Pod 自带的**。Pod 的名称就是主机名，`server` 也读到了共享内存。'
+shared-memory/explorable1.results.1.text:
+  source: kvj86s
+  linted: 2ylwdc
+  text: '**两个 Pod 就是两台主机**，即使在同一个节点上，主机名和内存也各是各的。'
 processes-are-private-unless-you-share-them:
-  source: p57yl8
-  linted: id7jia
+  source: onn56o
+  linted: dtq01u
   text: |-
     ## 看到彼此的进程：shareProcessNamespace
 
-    不过一看进程列表，Pod 就不像一台主机了。每个容器有自己的 **PID 命名空间**，主进程在其中的进程号（PID）是 1。所以边车容器既看不到应用，也没法给它发信号，除非 Pod 明确要求共享：
+    不过一看进程列表，Pod 就不像一台主机了。每个容器有自己的 **PID 命名空间**，主进程在其中的进程号（PID）是 1。所以边车容器既看不到应用，也没法给它发信号，除非 Pod 明确要求共享。
 
     [[1]]
 
-    现在 updater 看得到 nginx 了。各容器共用一套 PID，所以 nginx 不再是 PID 1，而且每次重启都会换一个号。
+    只需加一行：
 
     [[2]]
+
+    现在各容器共用一套 PID，所以 nginx 不再是 PID 1，而且每次重启都会换一个号。
+
+    [[3]]
+processes-are-private-unless-you-share-them/explorable1.title:
+  source: 455sw4
+  linted: s3kmx9
+  text: 进程默认互不可见，除非 Pod 要求共享
+processes-are-private-unless-you-share-them/explorable1.caption:
+  source: rcbse0
+  linted: zamvku
+  text: 这里，`updater` 查找 nginx，想给它发一个信号。
+processes-are-private-unless-you-share-them/explorable1.alt:
+  source: v959s6
+  linted: 62t10r
+  text: 每个容器有自己的 PID 命名空间和自己的 PID 1，所以找不到 nginx，信号发不出去。设置 shareProcessNamespace 后只有一个命名空间，PID 1 是 pause，信号能够送达。
+processes-are-private-unless-you-share-them/explorable1.results.0.text:
+  source: 69e0vd
+  linted: 2sojmd
+  text: '**信号送到了**。进程列表只有一份，nginx 不再是 PID 1。'
+processes-are-private-unless-you-share-them/explorable1.results.1.text:
+  source: gllf4u
+  linted: b4g0ok
+  text: '**找不到 nginx**。Pod 不设置这个字段，每个容器就只看得到自己的进程。'
 the-sandbox-holds-the-pod-together:
   source: gqjmdz
   linted: ggccf9
@@ -191,61 +297,31 @@ the-sandbox-holds-the-pod-together:
     共享的命名空间属于 Pod 的**沙箱**（sandbox）。节点先建好沙箱，业务容器再加入。沙箱靠 **pause 容器**维持，它只管休眠，所以几乎不会崩溃。kubectl 不会列出沙箱，但在节点上可以用 `crictl pods` 查看。
 
     [[2]]
-the-sandbox-holds-the-pod-together/figure1.caption:
-  source: z1bn7r
-  linted: fd2iq1
-  text: 容器换了又换，它们共享的东西由沙箱保管。
-the-sandbox-holds-the-pod-together/figure1.alt:
-  source: nw7tp3
-  linted: 424uqc
-  text: server 和 updater 建立在同一个沙箱之上，沙箱的 pause 容器持有三个命名空间。
-the-sandbox-holds-the-pod-together/figure1.rows.0.label:
-  source: d2njsv
-  linted: 13dvh3
-  text: 业务容器，可能重启
-the-sandbox-holds-the-pod-together/figure1.rows.0.fields.0.label:
-  source: qffygr
-  linted: xbos1p
-  text: server
-the-sandbox-holds-the-pod-together/figure1.rows.0.fields.0.note:
-  source: i6bmjo
-  linted: hoa6xj
-  text: 自己的文件
-the-sandbox-holds-the-pod-together/figure1.rows.0.fields.1.label:
-  source: 2z7b0g
-  linted: 8cswrc
-  text: updater
-the-sandbox-holds-the-pod-together/figure1.rows.0.fields.1.note:
-  source: i6bmjo
-  linted: hoa6xj
-  text: 自己的文件
-the-sandbox-holds-the-pod-together/figure1.rows.1.label:
-  source: gdd5h0
-  linted: k3hbq0
-  text: 沙箱，靠 /pause 维持
-the-sandbox-holds-the-pod-together/figure1.rows.1.fields.0.label:
-  source: 3iorsl
-  linted: 9rix78
-  text: 网络
-the-sandbox-holds-the-pod-together/figure1.rows.1.fields.0.note:
-  source: jex36i
-  linted: ar6qv7
-  text: IP 地址
-the-sandbox-holds-the-pod-together/figure1.rows.1.fields.1.note:
-  source: 816k7g
-  linted: jrnbae
-  text: 主机名
-the-sandbox-holds-the-pod-together/figure1.rows.1.fields.2.note:
-  source: axh9iz
-  linted: yegyfg
-  text: 共享内存
+the-sandbox-holds-the-pod-together/explorable1.title:
+  source: k1myap
+  linted: efneu6
+  text: Pod 共享的东西由 pause 容器持有
+the-sandbox-holds-the-pod-together/explorable1.caption:
+  source: xqs1rl
+  linted: 9xaln8
+  text: 我们的两个容器同时退出。
+the-sandbox-holds-the-pod-together/explorable1.alt:
+  source: 2z142c
+  linted: 3ev5dr
+  text: server 和 updater 下面是同一个 pause 容器，它持有三个命名空间和 IP 地址。两个容器都退出并重启了，它却一直在运行。
+the-sandbox-holds-the-pod-together/explorable1.results.0.text:
+  source: 1uc9t1
+  linted: o43py5
+  text: '**两个容器都退出又重启了，IP 地址却没变**，因为 pause 容器一直在运行。'
 one-pod-or-two:
-  source: 66892g
-  linted: duuocn
+  source: 6vioys
+  linted: cg1l08
   text: |-
     ## 一个 Pod 还是两个？
 
-    既然能共享这么多，何不把存价格的数据库也放进这个 Pod？因为 Kubernetes 的调度、扩缩容和替换都以整个 Pod 为单位（001-72、001-73、001-74）。三个容器的 CPU 和内存[资源请求](./resources.mdx)加在一起，必须有一个节点容得下。nginx 有三个副本，就会有三个数据库，升级 nginx 还会把它们全部换掉。
+    既然能共享这么多，何不把存价格的数据库也放进这个 Pod？因为 Kubernetes 的调度、扩缩容和替换都以整个 Pod 为单位（001-72、001-73、001-74）。三个容器的 CPU 和内存[资源请求](./resources.mdx)加在一起，必须有一个节点容得下。nginx 有三个副本，就会有三个数据库。
+
+    [[1]]
 
     所以，只有紧密耦合的容器才适合放在一起（000-37）：
 
@@ -257,7 +333,31 @@ one-pod-or-two:
 
     如果它们在不同节点上也能工作，就各用一个 Pod，通过 Service 通信。正因如此，大多数 Pod 只有一个容器（001-34）。
 
-    [[1]]
+    [[2]]
+one-pod-or-two/explorable1.title:
+  source: bnyxvo
+  linted: c5rq4i
+  text: 同一个 Pod 里的容器同进同退
+one-pod-or-two/explorable1.caption:
+  source: gma9wa
+  linted: mnsuv0
+  text: 发布 `server` 的新版本要替换它的 Pod。`database` 会怎样？
+one-pod-or-two/explorable1.alt:
+  source: 6l48cg
+  linted: vgel0j
+  text: 在同一个 Pod 里，数据库会随 server 一起被替换，数据也就丢了。放在单独的 Pod 里，它会继续运行。
+one-pod-or-two/explorable1.controls.together.label:
+  source: zgsecw
+  linted: ahml65
+  text: 同一 Pod
+one-pod-or-two/explorable1.results.0.text:
+  source: shwtp9
+  linted: hjxy6l
+  text: '**数据库也被替换了**，数据随之丢失。应该给它单独用一个 Pod。'
+one-pod-or-two/explorable1.results.1.text:
+  source: akcpqo
+  linted: go2vfx
+  text: '**数据库继续运行**，因为被替换的只有 server 的 Pod。'
 five-shared-resources:
   source: ipos4f
   linted: 8naeot
@@ -272,13 +372,13 @@ five-shared-resources/explorable1.title:
   linted: zcik9j
   text: 容器能看到对方的哪些内容
 five-shared-resources/explorable1.caption:
-  source: iatqcs
-  linted: mc8x4n
-  text: 点一点墙或 `localhost`。`updater` 能访问 `server` 的哪些东西？
+  source: bj67bq
+  linted: jruxrh
+  text: 这里，`updater` 访问 `localhost`、发送信号，还写了一个文件。试着让这三样都到达 `server`。
 five-shared-resources/explorable1.alt:
-  source: 3fhnzr
-  linted: rjowod
-  text: 两个容器插在同一个插座上，也就是 Pod 的网络，请求从中经过。它们之间有一堵墙，挡住了 server 的进程和文件，除非拆掉半堵墙，或者用卷打通。
+  source: 5smppz
+  linted: kdjem7
+  text: updater 的请求经由 Pod 的网络到达 server。信号只有在共享 PID 命名空间时才能送达，文件则只能通过卷传递。分在两个 Pod 里，三样都到不了。
 five-shared-resources/explorable1.controls.together.label:
   source: zgsecw
   linted: ahml65
@@ -292,36 +392,56 @@ five-shared-resources/explorable1.results.0.text:
   linted: bbq8mg
   text: 两个 Pod 之间**什么都不共享**，各有自己的 `localhost`、进程和卷。
 five-shared-resources/explorable1.results.1.text:
-  source: tdva14
-  linted: lvmp3b
-  text: '**如同一台主机**。`updater` 能通过 `localhost` 访问 Web 服务，也能看到它的进程、读取它的文件。'
+  source: bohgu2
+  linted: 2ew0c7
+  text: '**就像一台主机**。请求、信号和文件都到达了 `server`。'
 five-shared-resources/explorable1.results.2.text:
-  source: dgb2ma
-  linted: iuix6o
-  text: '**共用进程列表**。`updater` 现在能看到 `httpd`。文件系统仍然各自独立。'
+  source: v1j4p0
+  linted: nidvw3
+  text: '**同一份进程列表**。信号现在能送到 nginx 了，文件系统仍然各是各的。'
 five-shared-resources/explorable1.results.3.text:
-  source: q9z3hx
-  linted: w8xd5j
-  text: '**共用一个目录**。`updater` 能看到对方写在卷里的文件。进程仍然互不可见。'
+  source: cjkwuz
+  linted: 8rcb5u
+  text: '**同一个目录**。`server` 看得到卷里的文件，进程仍然互不可见。'
 five-shared-resources/explorable1.results.4.text:
-  source: rr6gun
-  linted: s2zhqy
-  text: '**共用网络**。`updater` 能通过 `localhost` 访问 Web 服务，但看不到它的进程和文件。'
+  source: z7x9h3
+  linted: wsm003
+  text: '**同一个网络**。`updater` 通过 `localhost` 就能访问 server，但进程和文件都不共享。'
 init-containers:
-  source: csoc0h
-  linted: x545c2
+  source: 6gutwz
+  linted: 49ofg8
   text: |-
     ## 生产环境：Init 容器
 
     我们的 updater 一启动就写好了文件，真正的下载却需要时间。下载结束之前，新 Pod 已经就绪，返回的却是 404，因为 `containers` 下的容器不会互相等待。
 
-    为此，Pod 还有另一个列表。**Init 容器**（init container）做完准备工作就退出。kubelet 逐个运行它们，失败了默认会重试，全部成功后才启动应用。应用重启时，它们不会再次运行。我们把第一次下载交给它，用 `sleep` 模拟等待：
+    为此，Pod 还有另一个列表。**Init 容器**（init container）做完准备工作就退出。kubelet 逐个运行它们，失败了默认会重试，全部成功后才启动应用。应用重启时，它们不会再次运行。
 
     [[1]]
 
-    `Init:0/1` 表示唯一的 Init 容器还没有完成。等到 Pod 就绪，价格已经在那里了：
+    我们把第一次下载交给一个 Init 容器，用 `sleep` 模拟等待：
 
     [[2]]
+
+    `Init:0/1` 表示唯一的 Init 容器还没有完成。等到 Pod 就绪，价格已经在那里了：
+
+    [[3]]
+init-containers/explorable1.title:
+  source: r1ods7
+  linted: l2vsw1
+  text: Init 容器让其他容器先等着
+init-containers/explorable1.caption:
+  source: llt6in
+  linted: k95gt2
+  text: 先下载。
+init-containers/explorable1.alt:
+  source: jvqmom
+  linted: l9eqk7
+  text: download 单独运行，然后退出。这之后 server 和 updater 才启动。
+init-containers/explorable1.results.0.text:
+  source: d0x2xb
+  linted: 5lkg08
+  text: '**`download` 退出后，`server` 才启动**，所以第一个请求就能拿到价格。'
 before-and-beside-the-application:
   source: 6zj9rs
   linted: czvdhp
@@ -338,13 +458,13 @@ before-and-beside-the-application:
 
     这个价格是通过代理取得的。代理会一直运行，也计入 `READY`，所以现在是 `3/3`。
 before-and-beside-the-application/explorable1.title:
-  source: xe4ctz
-  linted: ps06zk
-  text: 每个容器在等什么
+  source: dzf9oj
+  linted: mq6idn
+  text: 原生边车容器先启动，而且一直运行
 before-and-beside-the-application/explorable1.caption:
-  source: jy01cz
-  linted: xpgc3q
-  text: 如果 `proxy` 是普通的 Init 容器呢？
+  source: q8v9ur
+  linted: 4f9kv2
+  text: 现在下载要用到 `proxy`，这个辅助容器永远不会退出。
 before-and-beside-the-application/explorable1.alt:
   source: 0hytcr
   linted: nan69d

@@ -2,22 +2,10 @@ container:
   source: kxea5j
   linted: 7gukoj
   text: 容器 {name}
-network:
-  source: xzj6uw
-  linted: lbj7ub
-  text: 共用网络
-files:
-  source: xzwwyl
-  linted: zkkyxb
-  text: 共用卷
 port:
   source: wkyeao
   linted: i2x9pr
   text: 端口 {port}
-process:
-  source: 8qpifs
-  linted: 21eqv2
-  text: 进程 {name}
 theProcess:
   source: u3b0lf
   linted: imzt7g
@@ -254,15 +242,3 @@ missing.gateway:
   source: way140
   linted: wggr6c
   text: 没有默认路由
-refused:
-  source: 0o4gej
-  linted: j27nuc
-  text: 连接被拒绝
-wall.processes:
-  source: dxjnma
-  linted: bizx1t
-  text: 进程
-wall.files:
-  source: naunll
-  linted: wprs19
-  text: 文件

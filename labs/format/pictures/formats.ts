@@ -271,7 +271,6 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   sites: ["cities", "control", "lost"],
   spread: ["proxy", "service", "notes", "servers", "only"],
   terminal: ["lines", "from"],
-  walls: ["from", "to", "path", "switches"],
   wiring: [],
   zones: ["control"],
 };

@@ -58,7 +58,6 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   trials: () => import("./security/trials/drawing.tsx"),
   versions: () => import("./control-plane/versions/drawing.tsx"),
   vitals: () => import("./pods/vitals/drawing.tsx"),
-  walls: () => import("./security/walls/drawing.tsx"),
   webhooks: () => import("./security/webhooks/drawing.tsx"),
   wiring: () => import("./network/wiring/drawing.tsx"),
   zones: () => import("./scheduling/zones/drawing.tsx"),

@@ -82,7 +82,6 @@ import { upgradeReader } from "./control-plane/upgrade/reader.ts";
 import { versionsReader } from "./control-plane/versions/reader.ts";
 import { vitalsReader } from "./pods/vitals/reader.ts";
 import { volumesReader } from "./storage/volumes/reader.ts";
-import { wallsReader } from "./security/walls/reader.ts";
 import { webhooksReader } from "./security/webhooks/reader.ts";
 import { wiringReader } from "./network/wiring/reader.ts";
 import { writersReader } from "./storage/writers/reader.ts";
@@ -172,7 +171,6 @@ export const READERS: Readonly<Record<string, object>> = {
   versions: versionsReader,
   vitals: vitalsReader,
   volumes: volumesReader,
-  walls: wallsReader,
   webhooks: webhooksReader,
   wiring: wiringReader,
   writers: writersReader,

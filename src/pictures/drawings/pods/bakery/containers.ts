@@ -11,11 +11,11 @@ import {
 } from "@workbook/engine";
 import { outputOf } from "../../reading/commands.ts";
 import { listObjects } from "../../reading/lookup.ts";
-import type { BakeryContainer, ContainerName, Pair, Quality } from "./model.ts";
+import type { BakeryContainer, Pair, Quality } from "./model.ts";
 
 /** A container with its Pod, its spec, and the processes and mounts inside it. */
 export interface FoundContainer {
-  readonly name: ContainerName;
+  readonly name: string;
   readonly pod: Stored.Pod;
   readonly spec: Api.Container;
   readonly inside: PodInside["containers"][number];
@@ -25,11 +25,13 @@ export interface FoundContainer {
 export type FoundContainers = Pair<FoundContainer | undefined>;
 
 /** The images' defaults, from engine/node/applications/images/bakery.ts. */
-const DEFAULT_PORTS: Pair<number> = { shop: 80, baker: 81 };
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { shop: 80, baker: 81 };
 
 /** What is drawn for a container that no Pod has. */
 const ABSENT: BakeryContainer = {
+  name: "",
   pod: undefined,
+  address: undefined,
   node: undefined,
   cpuMillis: 0,
   hostname: "",
@@ -41,7 +43,7 @@ const ABSENT: BakeryContainer = {
   hasHostIpc: false,
 };
 
-export function findContainer(world: World, name: ContainerName): FoundContainer | undefined {
+export function findContainer(world: World, name: string): FoundContainer | undefined {
   for (const pod of listObjects(world, "pods", "default")) {
     const spec = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((one) => one.name === name);
     if (spec === undefined) continue;
@@ -55,11 +57,13 @@ export function findContainer(world: World, name: ContainerName): FoundContainer
 /** Reads the state that is drawn for a container. */
 export function readContainer(world: World, found: FoundContainer | undefined): BakeryContainer {
   if (found === undefined) return ABSENT;
-  const { pod, spec, inside, hostname } = found;
+  const { name, pod, spec, inside, hostname } = found;
   const [mainProcess] = inside.processes;
   const { port, isRefused } = readPort(world, found);
   return {
+    name,
     pod: pod.metadata.name,
+    address: pod.status.podIP,
     node: pod.spec.nodeName,
     cpuMillis: milliValue(spec.resources?.requests?.["cpu"] ?? 0),
     hostname,

@@ -7,12 +7,14 @@ import { during } from "../../kit/layout/motion.ts";
 import { GoalBadge, GoalLabel, GoalOutline, isGoalMet } from "../../kit/shapes/goal.tsx";
 import { Dot, INK, Label } from "../../kit/shapes/strokes.tsx";
 import { DELIVERY, type BakeryPartProps, ROWS } from "./layout.ts";
-import type { Bakery, Order } from "./model.ts";
+import type { Bakery, Order, Quality } from "./model.ts";
 
 const CELL = { height: 28, gap: 5, padding: 4, badge: 22, flag: 7 };
 const FACE = { radius: 10, pitch: 23 };
 /** A single order has this many customers, and several orders have one each. */
 const CROWD = 3;
+/** The share of the run that a response takes. */
+const FLIGHT = 0.2;
 
 export function Customers(props: BakeryPartProps): ReactNode {
   const { orders } = props.data;
@@ -31,7 +33,7 @@ interface CellProps extends BakeryPartProps {
 function Cell({ data, stage, share, verdict, order, x, room }: CellProps): ReactNode {
   const isOnly = data.orders.length === 1;
   const y = ROWS.customers;
-  const seats = Array.from({ length: isOnly ? CROWD : 1 }, (_, seat) => x + CELL.padding + (seat + 0.5) * FACE.pitch);
+  const seats = seatsOf(x, isOnly ? CROWD : 1);
   const start = x + 2 * CELL.padding + seats.length * FACE.pitch;
   const text = fit(goalTextsOf(data, order), x + room - start - CELL.badge, "bold");
   const width = widthOf(text, "bold");
@@ -39,7 +41,6 @@ function Cell({ data, stage, share, verdict, order, x, room }: CellProps): React
   // The sandbox has goals of its own.
   const isGoal = data.sandbox === undefined;
   const isMet = isGoalMet({ check: isOnly ? undefined : order.good }, verdict);
-  const mood = order.quality === "fresh" ? "happy" : "angry";
   return (
     <>
       {isGoal ? (
@@ -53,18 +54,62 @@ function Cell({ data, stage, share, verdict, order, x, room }: CellProps): React
           {bakeryText.customers()}
         </Label>
       )}
-      {seats.map((seatX, seat) => {
-        const flown = during(share, DELIVERY + seat * 0.08, DELIVERY + 0.2 + seat * 0.08);
-        const way = [stage.heads.shop, { x: seatX, y }];
-        return (
-          <g key={seatX}>
-            <Face x={seatX} y={y} radius={FACE.radius} mood={flown === 1 ? mood : "waiting"} />
-            {order.quality === "missing" ? null : <Dot points={way} share={flown} ink={INK.act} />}
-          </g>
-        );
-      })}
+      <Faces stage={stage} share={share} seats={seats} quality={order.quality} />
     </>
   );
+}
+
+/** The customers of a picture without goals, with their request and its response. */
+export function Visitors({ data: { visit }, stage, share }: BakeryPartProps): ReactNode {
+  if (visit === undefined) return null;
+  const { path, hasPassed, text } = visit;
+  const y = ROWS.customers;
+  const seats = seatsOf(0, CROWD);
+  const request = `GET ${path}`;
+  const x = CROWD * FACE.pitch + 3 * CELL.padding;
+  return (
+    <>
+      <Dot points={[{ x: seats[1] ?? 0, y }, stage.heads.shop]} share={during(share, 0.3, DELIVERY)} ink={INK.act} />
+      <Faces stage={stage} share={share} seats={seats} quality={hasPassed ? "fresh" : "missing"} />
+      <Label x={x} y={y} anchor="start" font="code">
+        {request}
+      </Label>
+      {share < DELIVERY + FLIGHT ? null : (
+        <Label
+          x={x + widthOf(`${request}  `, "code")}
+          y={y}
+          anchor="start"
+          font="bold"
+          ink={hasPassed ? INK.good : INK.bad}
+        >
+          {text}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function seatsOf(x: number, count: number): readonly number[] {
+  return Array.from({ length: count }, (_, seat) => x + CELL.padding + (seat + 0.5) * FACE.pitch);
+}
+
+interface FacesProps extends Pick<BakeryPartProps, "stage" | "share"> {
+  readonly seats: readonly number[];
+  readonly quality: Quality;
+}
+
+function Faces({ stage, share, seats, quality }: FacesProps): ReactNode {
+  const y = ROWS.customers;
+  const mood = quality === "fresh" ? "happy" : "angry";
+  return seats.map((x, seat) => {
+    const flown = during(share, DELIVERY + seat * 0.08, DELIVERY + FLIGHT + seat * 0.08);
+    return (
+      <g key={x}>
+        <Face x={x} y={y} radius={FACE.radius} mood={flown === 1 ? mood : "waiting"} />
+        {quality === "missing" ? null : <Dot points={[stage.heads.shop, { x, y }]} share={flown} ink={INK.act} />}
+      </g>
+    );
+  });
 }
 
 /** From the longest wording to the shortest. */

@@ -1,13 +1,13 @@
 // A Pod with the containers shop and baker, what they share, and the customers who depend on it.
 import "../../kit/canvas/sheet.css";
-import type { ReactNode } from "react";
+import { type ReactNode, useContext } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import type { Size } from "../../../views/geometry.ts";
 import type { DrawingProps, Verdict } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
 import { WON_STYLE } from "../../kit/shapes/goal.tsx";
 import { NamesContext } from "../../kit/shapes/names.ts";
-import { Customers } from "./customers.tsx";
+import { Customers, Visitors } from "./customers.tsx";
 import { Directories } from "./directories.tsx";
 import { stageOf } from "./layout.ts";
 import type { Bakery } from "./model.ts";
@@ -22,22 +22,33 @@ import { PidNamespaces, Signal } from "./signal.tsx";
 /** Between these sizes, one unit is one pixel. A level's pane is never smaller, not even on a phone. */
 const SIZE = { min: { width: 340, height: 220 }, roomy: { width: 460, height: 330 } };
 const SCALE_MAX = 1.3;
-const COLORS = { shop: "blue", baker: "pink" };
+/** The row of the customers, which a picture without any leaves out. */
+const CUSTOMERS_HEIGHT = 32;
+/** The share of the run for which each earlier state is shown. */
+const EARLIER_SHARE = 0.3;
 const UNDECIDED: Verdict = { isSolved: false, passed: [] };
 
 export function Drawing(all: DrawingProps<Bakery, unknown>): ReactNode {
-  const { data, size, share, verdict = UNDECIDED, ...handles } = all;
-  const { show, orders } = data;
-  const scale = scaleOf(size);
-  const stage = stageOf(data, { width: size.width / scale, height: size.height / scale });
-  const props = { data, stage, share, handles, verdict: share < 1 ? UNDECIDED : verdict };
+  const { data: last, size, share: played, verdict = UNDECIDED, ...handles } = all;
+  const { earlier = [] } = last;
+  const data = earlier[Math.floor(played / EARLIER_SHARE)] ?? last;
+  const { show, orders, shop, baker } = data;
+  const rise = orders.length === 0 && data.visit === undefined ? CUSTOMERS_HEIGHT : 0;
+  const scale = scaleOf({ ...size, height: size.height + rise });
+  const stage = stageOf(data, { width: size.width / scale, height: size.height / scale + rise });
+  const share = earlier.length > 0 ? 1 : played;
+  const props = { data, stage, share, played, handles, verdict: played < 1 ? UNDECIDED : verdict };
+  const colors = { [shop.name]: "blue", [baker.name]: "pink", ...useContext(NamesContext) };
   const Stock = show.includes("memory") ? Directories : Shelves;
   const served = orders.map(({ good, quality }) => bakeryText[quality]({ good: bakeryText[good]() }));
   return (
-    <div role="group" aria-label={[bakeryText.description(), ...served].join(" ")}>
-      <Svg className="drawing-sheet" {...size} isNarrow>
-        <NamesContext value={COLORS}>
-          <g transform={`scale(${scale})`} style={props.verdict.isSolved ? WON_STYLE : undefined}>
+    <div
+      role={data.hasGoals ? "group" : undefined}
+      aria-label={data.hasGoals ? [bakeryText.description(), ...served].join(" ") : undefined}
+    >
+      <Svg className="drawing-sheet" {...size} isNarrow aria-hidden={!data.hasGoals}>
+        <NamesContext value={colors}>
+          <g transform={`scale(${scale}) translate(0 ${-rise})`} style={props.verdict.isSolved ? WON_STYLE : undefined}>
             <Rooms {...props} />
             <PidNamespaces {...props} />
             {show.includes("ports") ? <Ports {...props} /> : null}
@@ -48,6 +59,7 @@ export function Drawing(all: DrawingProps<Bakery, unknown>): ReactNode {
             <Processes {...props} />
             <Signal {...props} />
             <Customers {...props} />
+            <Visitors {...props} />
           </g>
         </NamesContext>
       </Svg>

@@ -3,7 +3,7 @@ import { clamp, type Point, type Size } from "../../../views/geometry.ts";
 import type { Handles, Verdict } from "../../contract.ts";
 import type { Bakery, Pair } from "./model.ts";
 
-export const ROWS = { customers: 16, pod: 38, title: 50, top: 63, name: 78, lowNote: 73 };
+export const ROWS = { customers: 16, pod: 38, top: 63, name: 78, lowNote: 73 };
 /** The share of the run at which a file, a reply or a signal arrives. */
 export const DELIVERY = 0.55;
 const MARGIN = { pod: 2, room: 10 };
@@ -41,6 +41,8 @@ export interface BakeryPartProps {
   readonly data: Bakery;
   readonly stage: BakeryStage;
   readonly share: number;
+  /** The share of the whole run, in which earlier states stand still. */
+  readonly played: number;
   readonly handles: Handles;
   /** It has no goal met until the run has played. */
   readonly verdict: Verdict;
@@ -60,7 +62,7 @@ export function stageOf(data: Bakery, { width, height }: Size): BakeryStage {
   const floor = height - (DECKS.some((part) => show.includes(part)) ? BELOW.deck : BELOW.bare);
   const shelf = shelfHeightOf(data);
   const top = ROWS.name + HEIGHT.name;
-  const free = floor - shelf - top - HEIGHT.note - (show.includes("restarts") ? HEIGHT.button : 0);
+  const free = floor - shelf - top - HEIGHT.note - (data.hasGoals && show.includes("restarts") ? HEIGHT.button : 0);
   const radius = clamp(free / 2 - 4, 0, RADIUS.max);
   const headRadius = radius < RADIUS.min ? 0 : radius;
   const y = top + free / 2;
@@ -90,7 +92,7 @@ function podsOf({ shop, baker }: Bakery, width: number): BakeryStage["pods"] {
   ];
 }
 
-function shelfHeightOf({ memory, bread, signal, placement, show }: Bakery): number {
+function shelfHeightOf({ memory, bread, files, signal, placement, show, hasGoals }: Bakery): number {
   if (memory) return memory.directories.length * DIRECTORY_PITCH + 6;
-  return (bread ?? signal ?? placement) || show.includes("race") ? HEIGHT.shelf : 0;
+  return (bread ?? files ?? placement) || (signal && hasGoals) || show.includes("race") ? HEIGHT.shelf : 0;
 }

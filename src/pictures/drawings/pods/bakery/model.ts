@@ -1,6 +1,6 @@
 // The data of the bakery drawing, which shows what the containers of a Pod share. Its two containers are called `shop`
 // and `baker`. Customers order goods from the shop, which can get them from the baker only through something shared:
-// the network, a volume, shared memory or a signal.
+// the network, a volume, shared memory or a signal. In a figure, two other containers take their places.
 import type { PictureOptions } from "@workbook/labs";
 
 export const CONTAINER_NAMES = ["shop", "baker"] as const;
@@ -10,7 +10,7 @@ export type ContainerName = (typeof CONTAINER_NAMES)[number];
 /** A value for each of the two containers. */
 export type Pair<Value> = Readonly<Record<ContainerName, Value>>;
 /** What a customer can order: `coffee`, `cake` or `bread`. */
-export type Good = PictureOptions["bakery"]["orders"][number];
+export type Good = Required<PictureOptions["bakery"]>["orders"][number];
 /** What a request or a file has yielded: the right content, spoiled content, or none. */
 export type Quality = "fresh" | "burnt" | "missing";
 
@@ -18,7 +18,17 @@ export type Quality = "fresh" | "burnt" | "missing";
 export interface Bakery extends Pair<BakeryContainer> {
   /** The optional parts that the level wants drawn, such as `ports` or `volume`. */
   readonly show: PictureOptions["bakery"]["show"];
+  /** Whether it is the picture of a task. */
+  readonly hasGoals: boolean;
   readonly orders: readonly Order[];
+  /** The request that customers send in place of orders, and its response. */
+  readonly visit?: { readonly path: string; readonly hasPassed: boolean; readonly text: string } | undefined;
+  /** The files to draw in place of the bread. */
+  readonly files?: Pair<readonly ShelfFile[]> | undefined;
+  /** The address with which the shop's Pod began, if it now has another. */
+  readonly lostAddress?: string | undefined;
+  /** The states that are played before this one. */
+  readonly earlier?: readonly Bakery[];
   /** Whether the shop's Pod has been replaced since the level began. */
   readonly isNewPod: boolean;
   readonly call: BakerCall | undefined;
@@ -31,8 +41,10 @@ export interface Bakery extends Pair<BakeryContainer> {
 
 /** The state of one of the two containers. */
 export interface BakeryContainer {
+  readonly name: string;
   /** Undefined if no Pod has this container. */
   readonly pod: string | undefined;
+  readonly address: string | undefined;
   readonly node: string | undefined;
   /** The CPU that it requests, in millicores. */
   readonly cpuMillis: number;
@@ -56,9 +68,20 @@ export interface Order {
   readonly quality: Quality;
 }
 
-/** The shop's HTTP request to the address in its variable `BAKER`. */
+export interface ShelfFile {
+  /** Its path, from the longest wording to the shortest. */
+  readonly captions: readonly string[];
+  readonly quality: Quality;
+  readonly content: string;
+  /** Whether it was there at the start, and no longer is. */
+  readonly isLost?: boolean;
+}
+
+/** An HTTP request, such as the shop's to the address in its variable `BAKER`. */
 export interface BakerCall {
-  /** The port that it calls. Undefined for a failed request to a host other than the shop's own Pod. */
+  readonly from: ContainerName;
+  readonly address: string;
+  /** The port that it calls. Undefined for a failed request to a host other than the caller's own Pod. */
   readonly port: number | undefined;
   readonly error: string | undefined;
 }
@@ -68,6 +91,8 @@ export interface Bread extends Pair<{ readonly directory: string; readonly quali
   /** The name of the volume that the baker mounts at its `OVEN` directory. */
   readonly volume: string | undefined;
   readonly isEmptyDir: boolean;
+  /** Whether the file gets across in shared memory instead. */
+  readonly isMemory?: boolean;
   /** Where the shop mounts that volume. */
   readonly mountPath: string | undefined;
 }

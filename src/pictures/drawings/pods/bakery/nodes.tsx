@@ -76,7 +76,7 @@ function Tray({ data, stage, share, node, box }: TrayProps): ReactNode {
       <NodeTray {...box} name={node.name} note={isSeen ? bakeryText.cpu({ millis: node.cpuMillis }) : undefined} />
       {isSeen ? <rect {...track} rx={4} fill={INK.paper} stroke={isTooSmall ? INK.bad : INK.edge} /> : null}
       {(isSeen ? sides : []).map((side, index) => (
-        <Named key={side} name={side}>
+        <Named key={side} name={data[side].name}>
           <rect
             x={track.x + totalOf(sides.slice(0, index)) * scale * grown}
             y={track.y + TRACK.padding}

@@ -9,54 +9,86 @@ import { around } from "../../kit/layout/seats.ts";
 import { ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { sliderOf } from "../../kit/controls/slider.ts";
 import { Dot, INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { NameTag } from "./buttons.tsx";
 import { DELIVERY, type BakeryPartProps } from "./layout.ts";
 import { type ContainerName, CONTAINER_NAMES } from "./model.ts";
 
 const PORTS = [80, 81, 82];
-const STRIP = { margin: 12, height: 30, drop: 42 };
+const STRIP = { margin: 10, height: 30, drop: 42 };
 /** How far a plug without a socket hangs from it. */
 const LOOSE = { x: 26, y: 25 };
 
-/** The ports in use replace the spare ones. */
-function portsOf({ data }: BakeryPartProps): readonly number[] {
-  const used = [PORTS[0], data.baker.port, data.call?.port].filter((port) => port !== undefined);
-  return [...new Set([...used, ...PORTS])].slice(0, PORTS.length).toSorted((one, other) => one - other);
+/** The sockets of one Pod, around its middle. */
+interface Strip extends Point {
+  readonly width: number;
+  readonly ports: readonly number[];
 }
 
-function pitchOf({ stage }: BakeryPartProps): number {
-  return (stage.width - 2 * STRIP.margin) / PORTS.length;
+/** In one Pod, the ports in use replace the spare ones. Two Pods have room only for those that each one uses. */
+function stripOf({ data, stage: { pods, floor } }: BakeryPartProps, side: ContainerName): Strip {
+  const { x = 0, width = 0 } = pods.at(side === "shop" ? 0 : -1) ?? {};
+  const { call } = data;
+  const own = [data[side].port, call?.from === side ? call.port : undefined];
+  const wanted = pods.length === 1 ? [PORTS[0], data.baker.port, call?.port, ...PORTS] : own;
+  const ports = [...new Set(wanted.filter((port) => port !== undefined))].slice(0, PORTS.length);
+  return {
+    x: x + width / 2,
+    y: floor + STRIP.drop,
+    width: width - 2 * STRIP.margin,
+    ports: ports.toSorted((one, other) => one - other),
+  };
 }
 
-function socketOf(props: BakeryPartProps, port: number): Point {
-  const { middle, floor } = props.stage;
-  return { x: middle + (portsOf(props).indexOf(port) - 1) * pitchOf(props), y: floor + STRIP.drop };
+function pitchOf({ width, ports }: Strip): number {
+  return width / Math.max(1, ports.length);
+}
+
+function socketOf(strip: Strip, port: number): Point {
+  const { x, y, ports } = strip;
+  return { x: x + (ports.indexOf(port) - (ports.length - 1) / 2) * pitchOf(strip), y };
 }
 
 export function Ports(props: BakeryPartProps): ReactNode {
-  const { middle, floor } = props.stage;
-  const deckY = floor + STRIP.drop;
-  // The name is an answer, so it is drawn only as one of the choices.
-  const host = props.handles.clickOf?.({ kind: "Name", name: "localhost" }) === undefined ? "" : "localhost";
-  const strip = around({ x: middle, y: deckY }, pitchOf(props) * PORTS.length, STRIP.height);
   return (
     <g color={INK.cable}>
-      <rect className="sheet-tint" {...strip} rx={10} stroke="currentColor" strokeWidth={2} />
-      {portsOf(props).map((port) => (
-        <g key={port}>
-          <Icon kind="port" {...socketOf(props, port)} look="outline" scale={0.8} />
-          <Label x={socketOf(props, port).x + 17} y={deckY} anchor="start" font="bold">
-            {port}
-          </Label>
-        </g>
+      {CONTAINER_NAMES.slice(0, props.stage.pods.length).map((side) => (
+        <Sockets key={side} {...props} side={side} />
       ))}
       {CONTAINER_NAMES.map((side) => (
         <Plug key={side} {...props} side={side} />
       ))}
-      <NameTag x={middle} y={deckY + 29} noun={bakeryText.network()} name={host} handles={props.handles} />
       <Call {...props} />
       <PortGrip {...props} />
     </g>
+  );
+}
+
+function Sockets(props: BakeryPartProps & { readonly side: ContainerName }): ReactNode {
+  const { data, handles, side } = props;
+  const strip = stripOf(props, side);
+  const title = { x: strip.x, y: strip.y + 29 };
+  const { address = "" } = data[side];
+  // The name is an answer, so it is drawn only as one of the choices.
+  const isOffered = side === "shop" && handles.clickOf?.({ kind: "Name", name: "localhost" }) !== undefined;
+  const box = around(strip, strip.width, STRIP.height);
+  return (
+    <>
+      <rect className="sheet-tint" {...box} rx={10} stroke="currentColor" strokeWidth={2} />
+      {strip.ports.map((port) => (
+        <g key={port}>
+          <Icon kind="port" {...socketOf(strip, port)} look="outline" scale={0.8} />
+          <Label x={socketOf(strip, port).x + 17} y={strip.y} anchor="start" font="bold">
+            {port}
+          </Label>
+        </g>
+      ))}
+      {data.hasGoals ? (
+        <NameTag {...title} noun={bakeryText.network()} name={isOffered ? "localhost" : ""} handles={handles} />
+      ) : (
+        <Text {...title} text={[`${bakeryText.network()} ${address}`, address]} font="bold" room={strip.width} />
+      )}
+    </>
   );
 }
 
@@ -64,17 +96,22 @@ function cordOf({ x, y }: Point, plug: Point): readonly Point[] {
   return [{ x, y }, { x, y: y + 13 }, { x: plug.x, y: y + 13 }, plug];
 }
 
+/** Where a container's cord leaves it. */
+function outletOf({ stage }: BakeryPartProps, side: ContainerName, socket: Point): Point {
+  return { x: side === "shop" ? socket.x - LOOSE.x : stage.heads.baker.x, y: stage.floor };
+}
+
 function Plug(props: BakeryPartProps & { readonly side: ContainerName }): ReactNode {
-  const { data, stage, share, side } = props;
+  const { data, share, side } = props;
   const { port, state } = data[side];
   if (port === undefined) return null;
-  const socket = socketOf(props, port);
-  const outlet = { x: side === "shop" ? socket.x - LOOSE.x : stage.heads.baker.x, y: stage.floor };
+  const socket = socketOf(stripOf(props, side), port);
+  const outlet = outletOf(props, side, socket);
   const loose = { x: socket.x + (side === "shop" ? -LOOSE.x : LOOSE.x), y: socket.y - LOOSE.y };
   const bounced = state === "refused" ? during(share, 0.3, DELIVERY) : 0;
   const plug = interpolate(socket, loose, bounced);
   return (
-    <Named name={side}>
+    <Named name={data[side].name}>
       <g opacity={0.45}>
         <Wire points={cordOf(outlet, plug)} width={5} />
       </g>
@@ -84,24 +121,26 @@ function Plug(props: BakeryPartProps & { readonly side: ContainerName }): ReactN
 }
 
 function Call(props: BakeryPartProps): ReactNode {
-  const {
-    data: { call, shop },
-    stage: { heads, floor },
-    share,
-  } = props;
-  if (call === undefined || shop.state !== "running") return null;
-  const { x } = heads.shop;
-  const socket = call.port === undefined ? undefined : socketOf(props, call.port);
-  const end = socket ? { x: socket.x - 9, y: socket.y - 14 } : { x: x + 32, y: floor + 13 };
-  const way = cordOf({ x: x + 16, y: floor }, end);
+  const { data, stage, share } = props;
+  const { call } = data;
+  if (call === undefined || data[call.from].state !== "running") return null;
+  const { heads, floor } = stage;
+  const { x } = heads[call.from];
+  // The call leaves toward the other container.
+  const toward = call.from === "shop" ? 1 : -1;
+  const socket = call.port === undefined ? undefined : socketOf(stripOf(props, call.from), call.port);
+  const end = socket ? { x: socket.x - 9 * toward, y: socket.y - 14 } : { x: x + 32 * toward, y: floor + 13 };
+  const way = cordOf({ x: x + 16 * toward, y: floor }, end);
   const sent = during(share, 0, 0.2);
-  const back = [...cordOf({ x: heads.baker.x, y: floor }, end), ...way.toReversed()];
+  const back = [...cordOf(outletOf(props, call.from === "shop" ? "baker" : "shop", end), end), ...way.toReversed()];
   const isAnswered = call.error === undefined;
   return (
     <>
       <Wire points={way} share={sent} ink={INK.act} width={3.5} />
       {isAnswered ? <Dot points={back} share={during(share, 0.2, DELIVERY)} ink={INK.act} /> : null}
-      {sent === 1 ? <ResultBadge {...end} x={end.x - (socket ? 12 : 0)} isGood={isAnswered} scale={0.85} /> : null}
+      {sent === 1 ? (
+        <ResultBadge {...end} x={end.x - (socket ? 12 * toward : 0)} isGood={isAnswered} scale={0.85} />
+      ) : null}
     </>
   );
 }
@@ -109,8 +148,9 @@ function Call(props: BakeryPartProps): ReactNode {
 function PortGrip(props: BakeryPartProps): ReactNode {
   const slider = sliderOf(props.handles, "port");
   if (slider === undefined) return null;
-  const socket = socketOf(props, portsOf(props).includes(slider.value) ? slider.value : slider.min);
-  const valueAt = (x: number): number => slider.min + (x - socketOf(props, slider.min).x) / pitchOf(props);
+  const strip = stripOf(props, "baker");
+  const socket = socketOf(strip, strip.ports.includes(slider.value) ? slider.value : slider.min);
+  const valueAt = (x: number): number => slider.min + (x - socketOf(strip, slider.min).x) / pitchOf(strip);
   return (
     <Grip slider={slider} axis="x" {...socket} valueAt={valueAt}>
       <circle r={22} fill="transparent" />

@@ -20,7 +20,7 @@ export function Race({ data, stage: { heads, room, shelfY: y }, handles }: Baker
     const start = { x: heads[side].x - length / 2, y };
     const end = { x: start.x + length * clamp(seconds / SECONDS_MAX, 0, 1), y };
     return (
-      <Named key={side} name={side}>
+      <Named key={side} name={data[side].name}>
         <Cable points={[start, { x: start.x + length, y }]} width={10} />
         <Wire points={[start, end]} width={10} />
         <Label x={heads[side].x} y={y + 23}>

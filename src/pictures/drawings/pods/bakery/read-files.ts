@@ -14,13 +14,20 @@ const DIRECTORIES = ["/tmp", "/dev/shm", "/run"];
 export function readBread(world: World, { shop, baker }: FoundContainers): Bread {
   const oven = variableIn(baker, "OVEN") ?? DEFAULT_OVEN;
   const shelf = variableIn(shop, "SHELF") ?? DEFAULT_SHELF;
+  return {
+    shop: { directory: shelf, quality: breadIn(world, shop, shelf) },
+    baker: { directory: oven, quality: breadIn(world, baker, oven) },
+    ...findVolume({ shop, baker }, oven),
+  };
+}
+
+/** Finds the volume that the baker mounts at `oven`, and where the shop mounts it. */
+export function findVolume({ shop, baker }: FoundContainers, oven: string): Omit<Bread, "shop" | "baker"> {
   const volume = baker?.inside.mounts.find(({ path }) => normalize(path) === oven)?.volume;
   // In another Pod, a volume of the same name is another volume.
   const isSamePod = shop?.pod === baker?.pod;
   const shopMount = isSamePod ? shop?.inside.mounts.findLast((mount) => mount.volume === volume) : undefined;
   return {
-    shop: { directory: shelf, quality: breadIn(world, shop, shelf) },
-    baker: { directory: oven, quality: breadIn(world, baker, oven) },
     volume,
     isEmptyDir: baker?.pod.spec.volumes?.find(({ name }) => name === volume)?.emptyDir !== undefined,
     mountPath: shopMount && normalize(shopMount.path),

@@ -18,14 +18,22 @@ const PAUSE_PID = 1;
 /** Sends the shop's request to the address in its variable BAKER, such as `localhost:81`. */
 export function readCall(world: World, shop: FoundContainer): BakerCall | undefined {
   const address = variableIn(shop, "BAKER");
-  if (!address) return undefined;
-  const { hasPassed, text } = replyTo(world, execCommand(shop, `sh -c 'wget -T 1 -qO- "$BAKER"'`));
+  return address ? { ...sendCall(world, shop, address, `sh -c 'wget -T 1 -qO- "$BAKER"'`), from: "shop" } : undefined;
+}
+
+export function sendCall(
+  world: World,
+  caller: FoundContainer,
+  address: string,
+  command: string = `wget -T 1 -qO- ${address}`,
+): Omit<BakerCall, "from"> {
+  const { hasPassed, text } = replyTo(world, execCommand(caller, command));
   const [host, portText] = address.replace(/^http:\/\//, "").split(/[:/]/);
   const port = Number(portText) || HTTP_PORT;
-  if (hasPassed) return { port, error: undefined };
-  // The ports that are drawn are those of the shop's Pod, so a failed call to another host ends at none of them.
-  const isOwnPod = ["localhost", "127.0.0.1", shop.hostname, shop.pod.status.podIP].includes(host);
-  return { port: isOwnPod ? port : undefined, error: text };
+  if (hasPassed) return { address, port, error: undefined };
+  // The ports that are drawn are those of the caller's Pod, so a failed call to another host ends at none of them.
+  const isOwnPod = ["localhost", "127.0.0.1", caller.hostname, caller.pod.status.podIP].includes(host);
+  return { address, port: isOwnPod ? port : undefined, error: text };
 }
 
 /**
@@ -34,7 +42,7 @@ export function readCall(world: World, shop: FoundContainer): BakerCall | undefi
  */
 export function readSignal(containers: FoundContainers): Signal {
   const { pod, spec } = containers.baker ?? {};
-  const isShared = pod?.spec.shareProcessNamespace === true;
+  const isShared = pod?.spec.shareProcessNamespace === true && (containers.shop?.pod ?? pod) === pod;
   const script = [spec?.command, spec?.args].flat().join(" ");
   const targetPid = Number(PID_IN_SCRIPT.exec(script)?.groups?.["pid"]);
   const targetName = NAME_IN_SCRIPT.exec(script)?.groups?.["name"];

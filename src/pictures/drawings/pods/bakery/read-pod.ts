@@ -14,7 +14,7 @@ const LATER_ATTEMPT = / default +[1-9]/;
 export function readSandbox({ start, world, sight }: PictureRun, shop: FoundContainer | undefined): Sandbox {
   const pod = shop?.pod;
   const address = pod?.status.podIP;
-  const addressAtStart = findContainer(start, "shop")?.pod.status.podIP;
+  const addressAtStart = findContainer(start, shop?.name ?? "shop")?.pod.status.podIP;
   const sandboxes =
     pod && outputOf(world, `ssh ${pod.spec.nodeName} crictl pods --state ready --name ${pod.metadata.name}`);
   return {

@@ -10,10 +10,12 @@ import { findContainer, type FoundContainer, qualityFrom, readContainer, wantedP
 import type { Bakery, Good, Quality } from "./model.ts";
 import { readBread, readMemory } from "./read-files.ts";
 import { readCall, readSignal } from "./read-messages.ts";
+import { readOthers } from "./read-others.ts";
 import { readPlacement, readSandbox } from "./read-pod.ts";
 
 export const bakeryReader: Reader<"bakery", Bakery> = {
   read: (run, options) => {
+    if (options.containers !== undefined) return readOthers(run, options);
     // Sending requests is slow, so the last result is reused until the cluster changes.
     const data = untilChanged(run, options, (latest) => readBakery(latest, options));
     // A click in the picture edits the level's manifest, and `facts` are the values that such an edit can use.
@@ -28,7 +30,7 @@ export const bakeryReader: Reader<"bakery", Bakery> = {
   playMillis: ({ orders }) => (orders.length > 1 ? PLAY_MILLIS : undefined),
 };
 
-function readBakery(run: PictureRun, { show, orders, cpuNeeds = {} }: PictureOptions["bakery"]): Bakery {
+function readBakery(run: PictureRun, { show, orders = [], cpuNeeds = {} }: PictureOptions["bakery"]): Bakery {
   const { start, world } = run;
   const shop = findContainer(world, "shop");
   const baker = findContainer(world, "baker");
@@ -36,6 +38,7 @@ function readBakery(run: PictureRun, { show, orders, cpuNeeds = {} }: PictureOpt
   const isPodReplaced = findContainer(start, "shop")?.pod.metadata.uid !== shop?.pod.metadata.uid;
   return {
     show,
+    hasGoals: true,
     ...containers,
     orders: orders.map((good) => ({ good, quality: placeOrder(world, shop, good) })),
     isNewPod: show.includes("restarts") && isPodReplaced,
@@ -57,7 +60,8 @@ function placeOrder(world: World, shop: FoundContainer | undefined, good: Good):
 }
 
 /** Whether the picture differs from what its task asks for. A container is "refused" if its port is in use. */
-function showsTrouble({ show, shop, baker, orders, sandbox, placement }: Bakery): boolean {
+function showsTrouble({ show, hasGoals, shop, baker, orders, visit, call, sandbox, placement }: Bakery): boolean {
+  if (!hasGoals) return baker.state === "refused" || visit?.hasPassed === false || call?.error !== undefined;
   // A task that shows the sandbox asks the learner to have it recreated.
   if (sandbox !== undefined && !sandbox.isRecreated) return true;
   if (placement?.shortOfCpu !== undefined) return true;

@@ -51,7 +51,13 @@ export function Sandbox(props: BakeryPartProps): ReactNode {
           <GoalLabel x={middle} y={y} text={bakeryText.holderGoal()} isMet={false} />
         </>
       )}
-      <Address {...props} sandbox={sandbox} />
+      {data.hasGoals ? (
+        <Address {...props} sandbox={sandbox} />
+      ) : (
+        <Label x={middle} y={floor + ADDRESS.drop} font="bold">
+          {sandbox.address}
+        </Label>
+      )}
     </g>
   );
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { during } from "../../kit/layout/motion.ts";
 import { Icon } from "../../kit/shapes/icons.tsx";
-import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { placeAt, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
 import { MoveButton } from "./buttons.tsx";
 import { DELIVERY, type BakeryPartProps } from "./layout.ts";
@@ -35,9 +35,11 @@ export function PidNamespaces({ data, stage, share }: BakeryPartProps): ReactNod
           </Label>
         </g>
       ) : null}
-      <Label x={middle} y={floor + 13} font="bold">
-        {isShared ? bakeryText.sharedPids() : bakeryText.ownPids()}
-      </Label>
+      {data.show.includes("ports") ? null : (
+        <Label x={middle} y={floor + 13} font="bold">
+          {isShared ? bakeryText.sharedPids() : bakeryText.ownPids()}
+        </Label>
+      )}
     </g>
   );
 }
@@ -67,6 +69,7 @@ export function Signal({ data, stage, share, handles }: BakeryPartProps): ReactN
     <>
       <Wire points={way} share={flown} ink={LIGHTNING} width={4} />
       <path d={BOLT} transform={placeAt(bolt)} fill={LIGHTNING} stroke={INK.wait} />
+      {data.hasGoals || flown < 1 ? null : <ResultBadge x={bolt.x + 14} y={bolt.y + 16} isGood={receiver === "shop"} />}
       <MoveButton x={x} y={shelfY + 8} text={text} target={target} handles={handles} />
     </>
   );

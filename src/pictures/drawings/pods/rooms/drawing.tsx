@@ -3,11 +3,12 @@ import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { fit } from "../../kit/layout/fit.ts";
-import { Icon, Named, PodOutline } from "../../kit/shapes/icons.tsx";
+import { Icon, Named } from "../../kit/shapes/icons.tsx";
 import { during } from "../../kit/layout/motion.ts";
 import { ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { Sheet } from "../../kit/canvas/sheet.tsx";
 import { INK, Label, sceneAt } from "../../kit/shapes/strokes.tsx";
+import { PodFrame, titlePlaceOf } from "../bakery/pod-frame.tsx";
 import { Volumes, WatchedFiles } from "./files.tsx";
 import { HEIGHT, layOutRooms, type RoomsFrame, ROWS, STEP } from "./layout.ts";
 import { PodPorts } from "./ports.tsx";
@@ -41,7 +42,7 @@ function Rooms({ data: scenes, share, width }: Props & { readonly width: number 
   const hasOrder = scene.rooms.some(({ role }) => role !== "app");
   return (
     <g {...(isReplaced && swapAt(step))}>
-      <PodOutline {...frame.outline} />
+      <PodFrame {...frame.outline} />
       <Heading {...frame} />
       {hasOrder && uses.length === 0 && <StartOrder {...frame} />}
       <PodPorts uses={uses} frame={frame} />
@@ -62,10 +63,10 @@ function swapAt(step: number): { readonly opacity: number; readonly transform: s
   return { opacity, transform: `translate(0 ${(1 - opacity) * shift})` };
 }
 
-function Heading({ first, scene, middle }: RoomsFrame): ReactNode {
+function Heading({ first, scene, outline }: RoomsFrame): ReactNode {
   const isNew = first.uid !== scene.uid;
   return (
-    <Label x={middle} y={ROWS.heading}>
+    <Label {...titlePlaceOf(outline)}>
       <tspan className="drawing-bold">{isNew ? placesText.newPod() : `Pod ${scene.name}`}</tspan>
       {isNew && first.ip !== scene.ip && (
         <tspan dx={WORD_GAP} fill={INK.bad} textDecoration="line-through">
@@ -135,5 +136,5 @@ function shownState({ room, before, step }: RoomProps): Room["state"] {
 
 function titleOf({ name, role, restarts }: Room): string {
   if (restarts > 0) return placesText.restarted({ name, count: restarts });
-  return role === "app" ? name : `${name} (${role})`;
+  return role === "app" ? placesText.container({ name }) : `${name} (${role})`;
 }
