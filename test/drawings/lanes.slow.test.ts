@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import type { LifelinesPicture } from "../../src/pictures/drawings/pods/lifelines/reader.ts";
+import type { VitalsPicture } from "../../src/pictures/drawings/pods/vitals/model.ts";
 import type { MemoryPicture } from "../../src/pictures/drawings/scheduling/memory/reader.ts";
 import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
 import type { ScalingPicture } from "../../src/pictures/drawings/workloads/scaling/reader.ts";
@@ -17,6 +17,13 @@ test.each([
   ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }, "Restart loop"],
   ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }, "No restarts"],
   ["restart-loop", { startup: true, start: 60, threshold: 1 }, { restarts: 0 }, "allows 15 attempts"],
+  ["three-in-a-row", {}, { sigterms: 1 }, "Only the hang"],
+  ["busy-is-not-hung", { patience: 5 }, { sigterms: 0, lost: 0 }, "No request fails"],
+  ["startup-probe-goes-first", {}, { sigterms: 0, servesAfter: 41 }, "takes over"],
+  ["open-port-hung-process", {}, { sigterms: 0, ready: 1 }, "Every probe passes"],
+  ["one-database-for-all", { tester: "readiness" }, { restarts: 0, ready: 0 }, "leave the Service"],
+  ["one-database-for-all", { tester: "neither" }, { lost: 0 }, "Every page is served"],
+  ["broken-release-stays-out", {}, { lost: 0, pods: 2, ready: 1 }, "stalls"],
   ["leave-the-service", {}, { lost: 16, restarts: 0 }, "gets every request"],
   ["leave-the-service", { probe: false }, { lost: 32, restarts: 0 }, "Half of the requests"],
   ["lost-requests", {}, { lost: 1, kept: true }, "No sleep is long enough"],
@@ -48,7 +55,7 @@ test.each([
 });
 
 test.each([true, false])("the readiness figure follows the Pod that hangs, with probe=%s", (probe) => {
-  const { name, phases } = run("leave-the-service", { probe }).pictures[0] as LifelinesPicture;
+  const { name, phases } = run("leave-the-service", { probe }).pictures[0] as VitalsPicture;
   expect([name, phases.at(-1)?.state]).toEqual(["wiki", "hung"]);
 });
 
@@ -111,8 +118,13 @@ test("a long rollout is cropped to one Pod's gap", () => {
   expect(requests!.some(({ isOk }) => !isOk)).toBe(true);
 });
 
+test.each([true, false])("the rollout's figure follows the broken Pod, with probe=%s", (probe) => {
+  const { phases } = run("broken-release-stays-out", { probe }).pictures[0] as VitalsPicture;
+  expect(phases.at(-1)?.state).toBe("hung");
+});
+
 test("failures count up to the threshold, at which the container is killed", () => {
-  const { probes, kills, phases } = run("restart-loop").pictures[0] as LifelinesPicture;
+  const { probes, kills, phases } = run("restart-loop").pictures[0] as VitalsPicture;
   const { results } = probes[0]!;
   expect(results.map(({ failures }) => failures).join("")).toBe("12312312312");
   expect(results.filter(({ failures }) => failures === 3).map(({ at }) => at)).toEqual(kills);
@@ -120,7 +132,7 @@ test("failures count up to the threshold, at which the container is killed", () 
 });
 
 test("the liveness probe is paused until the startup probe succeeds within its allowance", () => {
-  const [startup, liveness] = (run("restart-loop", { startup: true }).pictures[0] as LifelinesPicture).probes;
+  const [startup, liveness] = (run("restart-loop", { startup: true }).pictures[0] as VitalsPicture).probes;
   const started = startup!.results.at(-1)!.at;
   expect(startup!.allowance).toHaveLength(15);
   expect(startup!.allowance[6]).toBeCloseTo(started, -3);

@@ -127,6 +127,12 @@ function drawLevel(id: string, ...edits: Edits) {
   return drawStarter(labOf(`probes/${id}`)!, edits);
 }
 
+/** The finale's picture of the whole run, which a learner sees only after a win. */
+function drawWholeFinale(...edits: Edits) {
+  const level = labOf("probes/black-friday")!;
+  return drawStarter({ ...level, picture: { ...(level.picture as object), byStep: false } } as Lab, edits);
+}
+
 function drawStarter(level: Lab, edits: Edits = []) {
   const starter = starterOf(level);
   const manifest = edits.reduce((all, [old, next]) => all.replace(old, next), level.files[0]!.text);
@@ -188,15 +194,29 @@ test("a closed port and a probe's mechanism are named", () => {
 
 test("the other replica's bar has a gap while a shared dependency keeps it from being ready", () => {
   const { files } = labOf("probes/black-friday")!.solution;
-  const { data } = drawLevel("black-friday", [/^[^]*$/, files["shop.yaml"]!.replace("path: /ready", "path: /healthz")]);
+  const { data } = drawWholeFinale([/^[^]*$/, files["shop.yaml"]!.replace("path: /ready", "path: /healthz")]);
   const [before, after] = data.spare!.ready;
   expect(before!.to).toBeGreaterThan(data.outage!.from);
   expect(after!.from).toBeGreaterThan(data.outage!.to);
 });
 
+test.each<[string, Edits, readonly number[], readonly string[]]>([
+  ["starts", [[/failureThreshold: \d\d/, "failureThreshold: 2"]], [0, 36_500], ["startup"]],
+  ["outage", [["path: /ready", "path: /healthz"]], [29_500, 52_500], ["readiness"]],
+  ["rush", [[/ +timeoutSeconds: \d\n/g, ""]], [63_500, 86_500], ["liveness"]],
+])("at its step `%s`, the finale draws one goal, with its time and its probes", (check, edits, window, types) => {
+  const { files } = labOf("probes/black-friday")!.solution;
+  const { data } = drawLevel("black-friday", [/^[^]*$/, files["shop.yaml"]!], ...edits);
+  expect(data.goals.map((goal) => goal.check)).toEqual([check]);
+  expect([data.from, data.length]).toEqual(window);
+  expect(data.probes.map(({ type }) => type)).toEqual(types);
+  const times = [...data.kills, ...data.customers.map(({ at }) => at), ...data.phases.map(({ from }) => from)];
+  expect(times.filter((at) => at < data.from! || at > data.length)).toEqual([]);
+});
+
 test("labels give way in a crowded run", () => {
   const { files } = labOf("probes/black-friday")!.solution;
-  const { markup } = drawLevel("black-friday", [/^[^]*$/, files["shop.yaml"]!], [/ +timeoutSeconds: \d\n/g, ""]);
+  const { markup } = drawWholeFinale([/^[^]*$/, files["shop.yaml"]!], [/ +timeoutSeconds: \d\n/g, ""]);
   expect.soft(markup.match(/Goal: no failures/g)).toHaveLength(1);
   expect.soft(markup).not.toContain("needs 12 s");
   expect.soft(markup).not.toContain(">2.5 s");

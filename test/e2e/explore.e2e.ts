@@ -71,7 +71,7 @@ test.describe("with reduced motion", () => {
     await drag(figure.getByRole("button", { name: "Cable" }), 0, -140);
     await expect(figure.getByRole("status")).toContainText("has no address");
     await page.goto("/explore/restart-loop/");
-    await drag((await reach(page)).getByRole("slider", { name: "Start-up time" }).locator("text"), 0, 100);
+    await drag((await reach(page)).getByRole("slider", { name: "Start-up time" }).locator("text"), -130, 0);
     await expect(figure.getByRole("status")).toContainText("No restarts");
   });
 

@@ -3,22 +3,22 @@ meta.description:
   linted: dhsph0
   text: 就绪探针、存活探针和启动探针如何工作，多久才能发现故障，以及如何避免探针本身造成服务中断。
 (top):
-  source: uq8odm
-  linted: q9vk3u
+  source: iog3fe
+  linted: dy8dcs
   text: |-
-    团队的 wiki 没有响应了，`kubectl get pods` 却显示 `1/1 Running`。应用要是崩溃了，Kubernetes 早就把它重启了。可它是**卡死**（hang）了：进程卡住不动，也许是遇到了死锁，而默认情况下，Kubernetes 只知道进程还在不在。
-
-    想知道更多，就得主动去问。**探针**（probe）是 kubelet 定期对容器执行的健康检查（002-47、004-72）。我们的 `wiki` 还没有探针。
+    团队的 `wiki` 没有响应了，`kubectl get pods` 却显示 `1/1 Running`。应用要是崩溃了，Kubernetes 早就把它重启了。可它是**卡死**（hang）了：进程卡住不动，也许是遇到了死锁。
 
     [[1]]
+
+    默认情况下，Kubernetes 只知道进程还在不在，想知道更多，就得主动去问。**探针**（probe）是 kubelet 定期对容器执行的健康检查（002-47、004-72）。
 (top)/explorable1.title:
   source: l7e4qe
   linted: v4sm6f
   text: 还在运行，却已卡死
 (top)/explorable1.caption:
-  source: 99rem1
-  linted: csm71c
-  text: 先看请求如何失败，再打开探针。
+  source: gt1hob
+  linted: dk0hx5
+  text: 时间从左向右推进，每张脸是一个请求。打开探针，对比一下。
 (top)/explorable1.alt:
   source: tdr433
   linted: oq7gn0
@@ -36,8 +36,8 @@ meta.description:
   linted: dem1bh
   text: '**一直卡死**。进程还在，所以 kubelet 看不出问题。'
 liveness-should-this-container-be-restarted:
-  source: wk87zj
-  linted: g3fmwd
+  source: ky0nku
+  linted: m9y0gi
   text: |-
     ## 存活探针：重启卡死的容器
 
@@ -49,12 +49,36 @@ liveness-should-this-container-be-restarted:
 
     [[2]]
 
-    `context deadline exceeded` 表示没有按时收到响应。失败一次可能只是偶然，所以 kubelet 等到连续失败三次（`x3`）才动手，这个次数就是 `failureThreshold`。杀死容器后，和崩溃时一样按 Pod 的 [`restartPolicy`](./pods.mdx#what-a-restart-keeps) 处理：默认在同一个 Pod 里重启，设为 `Never` 则不再启动（002-51）。
+    `context deadline exceeded` 表示没有按时收到响应。失败一次可能只是偶然，所以 kubelet 等到连续失败三次（`x3`）才动手，这个次数就是 `failureThreshold`。
 
     [[3]]
+
+    杀死容器后，和崩溃时一样按 Pod 的 [`restartPolicy`](./pods.mdx#what-a-restart-keeps) 处理：默认在同一个 Pod 里重启，设为 `Never` 则不再启动（002-51）。
+
+    [[4]]
+liveness-should-this-container-be-restarted/explorable1.title:
+  source: nuub6w
+  linted: 1b5r5f
+  text: 存活探针数的是连续失败的次数
+liveness-should-this-container-be-restarted/explorable1.caption:
+  source: dyni9e
+  linted: c4kfew
+  text: 一颗心表示一次成功的探测。`wiki` 先是顿了一下，后来彻底卡死。
+liveness-should-this-container-be-restarted/explorable1.alt:
+  source: tv1bx2
+  linted: blqitb
+  text: 短暂的停顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，容器被杀死，随后恢复服务。阈值为 1 时，那次停顿也会让容器被杀死。
+liveness-should-this-container-be-restarted/explorable1.results.0.text:
+  source: z03pnk
+  linted: c5wp5c
+  text: '**只是顿了一下，也被杀死了**，因为现在失败一次就够了。'
+liveness-should-this-container-be-restarted/explorable1.results.1.text:
+  source: b1u6pk
+  linted: dqgo8b
+  text: '**只有卡死时才被杀死**。停顿之后探测成功了一次，计数就清零了。'
 how-long-detection-takes:
-  source: z4qzj0
-  linted: z46t70
+  source: bmhq5z
+  linted: 7dck16
   text: |-
     ## 探测超时与故障发现耗时
 
@@ -66,16 +90,40 @@ how-long-detection-takes:
 
     这之后，容器还有一段用于退出的[宽限期](./termination.mdx#the-grace-period)，通常又是 30 秒。
 
-    于是你可能想把探针调严。但 kubelet 分不清响应是来得晚，还是根本不会来，结果偏偏在最缺副本的时候，杀掉一个只是繁忙的副本。超时时间应当长于应用健康时最慢的响应：
+    于是你可能想把探针调严。但 kubelet 分不清响应是来得晚，还是根本不会来，结果偏偏在最缺副本的时候，杀掉一个只是繁忙的副本。
 
     [[1]]
+
+    超时时间应当长于应用健康时最慢的响应：
+
+    [[2]]
+how-long-detection-takes/explorable1.title:
+  source: 6qtipt
+  linted: 00stb8
+  text: 超时太短，会把繁忙当成卡死
+how-long-detection-takes/explorable1.caption:
+  source: fgnur8
+  linted: 1b6grd
+  text: 高峰期每个响应都要 3 秒，这点时间用户愿意等。
+how-long-detection-takes/explorable1.alt:
+  source: iqt5s4
+  linted: 7fqnwx
+  text: 超时时间为 1 秒时，高峰期连续三次探测失败，正常工作的容器被杀死。改为 5 秒后，每次探测都能等到响应。
+how-long-detection-takes/explorable1.results.0.text:
+  source: 7fvd02
+  linted: o23mb3
+  text: '**故障是探针造成的**。它只等 1 秒，于是 kubelet 杀死了一个正常工作的容器。'
+how-long-detection-takes/explorable1.results.1.text:
+  source: mmvr1m
+  linted: 2z9pny
+  text: '**没有请求失败**。响应虽然慢，探针都等到了。'
 startup-has-it-finished-starting:
-  source: 8tge0v
-  linted: 75cgml
+  source: m70f7m
+  linted: 73hubf
   text: |-
     ## 启动探针：保护启动慢的应用
 
-    应用打开端口之前，超时时间再长也没用，因为连接被拒绝，探测立刻就失败了。假如 wiki 的内容多了，启动需要 40 秒，kubelet 在 30 秒左右就会杀死它，启动只好从头再来，没完没了：
+    应用打开端口之前，超时时间再长也没用，因为连接被拒绝，探测立刻就失败了。假如 wiki 的内容多了，启动变得很慢：
 
     [[1]]
 
@@ -83,72 +131,64 @@ startup-has-it-finished-starting:
 
     **启动探针**（startup probe）给启动过程单独设一个时限，这两个问题就都没有了（002-56）。容器每次启动，它都反复探测，直到第一次成功，才交给其他探针。
 
-    启动过程也可能卡死，所以不能一直等下去。失败 `failureThreshold` 次后，kubelet 就杀死容器（002-57），因此 `periodSeconds` × `failureThreshold` 就是**启动时限**。一般按最长启动耗时的两倍来设：
+    启动过程也可能卡死，所以不能一直等下去。失败 `failureThreshold` 次后，kubelet 就杀死容器（002-57），因此 `periodSeconds` × `failureThreshold` 就是**启动时限**。
 
     [[2]]
 
-    时限虽然是 90 秒，但 wiki 启动完成后立即就绪，一次也没重启。
+    一般按最长启动耗时的两倍来设：
 
     [[3]]
 startup-has-it-finished-starting/explorable1.title:
-  source: 3cehh4
-  linted: k6hd9t
-  text: 存活探针杀死了健康的应用
+  source: g5aq0n
+  linted: 7sfccu
+  text: 存活探针打断了缓慢的启动
 startup-has-it-finished-starting/explorable1.caption:
-  source: bum8sp
-  linted: ixzupe
-  text: 拖动任意一条线，结束重启循环。再改用启动探针试试。
+  source: ocdmxs
+  linted: 3swpts
+  text: 现在 `wiki` 要 40 秒才能打开端口。斜坡表示启动的进度。
 startup-has-it-finished-starting/explorable1.alt:
-  source: cqvmaj
-  linted: e07jpc
-  text: 一个容器的时间线，标出了各次探测和发给它的请求。如果应用启动完成前探测失败的次数太多，kubelet 就会杀死它，启动又得从头开始。
-startup-has-it-finished-starting/explorable1.controls.start.label:
-  source: qgmbfu
-  linted: 737q8e
-  text: 启动耗时
-startup-has-it-finished-starting/explorable1.controls.start.format:
-  source: odhkaj
-  linted: btnxlv
-  text: <<value>> 秒
-startup-has-it-finished-starting/explorable1.controls.period.label:
-  source: tng9fx
-  linted: ktxg8n
-  text: 存活探针 periodSeconds
-startup-has-it-finished-starting/explorable1.controls.threshold.label:
-  source: r52g9k
-  linted: j16sxm
-  text: 存活探针 failureThreshold
-startup-has-it-finished-starting/explorable1.controls.startup.label:
-  source: xpf60f
-  linted: 6h8gvf
-  text: 启动探针
-startup-has-it-finished-starting/explorable1.readouts.0.label:
-  source: qg3zif
-  linted: kntj53
-  text: 重启次数
+  source: lxnhv9
+  linted: f2p67j
+  text: 每次启动都在三次探测被拒绝后被杀死，离启动完成还差 10 秒，没有一个请求成功。
 startup-has-it-finished-starting/explorable1.results.0.text:
-  source: 80pb0t
-  linted: p5n3uq
-  text: '**没有重启**。启动探针最多可以尝试 15 次，存活探针要等它成功后才开始。'
-startup-has-it-finished-starting/explorable1.results.1.text:
-  source: ia6177
-  linted: t5roq5
-  text: '**没有重启**。应用及时完成了启动。在生产环境中，应当用启动探针为它留出这段时间。'
-startup-has-it-finished-starting/explorable1.results.2.text:
-  source: yak08c
-  linted: s3uqje
-  text: '**勉强赶上**。kubelet 在 <<firstSigterm>> 秒后杀死了容器，但后来有一次启动刚好及时完成。'
-startup-has-it-finished-starting/explorable1.results.3.text:
-  source: nhu43j
-  linted: 8fou50
-  text: '**反复重启**。应用只差一点就能响应，容器却在第 <<firstSigterm>> 秒被杀死了。'
-startup-has-it-finished-starting/explorable1.results.4.text:
-  source: ut2736
-  linted: x7anbf
-  text: '**反复重启**。应用启动需要 <<start>> 秒，容器却在第 <<firstSigterm>> 秒就被杀死了。'
+  source: pp6tjd
+  linted: 2ey0mt
+  text: '**始终无法提供服务**。启动需要 40 秒，kubelet 却在 <<firstSigterm>> 秒时就杀死容器，一遍又一遍。'
+startup-has-it-finished-starting/explorable2.title:
+  source: 8mi8p9
+  linted: copjmi
+  text: 启动探针让存活探针先等着
+startup-has-it-finished-starting/explorable2.caption:
+  source: jc1xzr
+  linted: yiagif
+  text: 启动还是那么慢，但加了每 3 秒一次的启动探针。每个圆圈是一次还没用掉的机会。
+startup-has-it-finished-starting/explorable2.alt:
+  source: 691v6e
+  linted: 75sijj
+  text: 启动探针失败期间，存活探针暂停。40 秒后启动探针成功，wiki 开始提供服务，存活探针接手。时限只有 30 秒时，每次启动都会被启动探针杀死。
+startup-has-it-finished-starting/explorable2.controls.attempts.label:
+  source: 3cwrqb
+  linted: efemzo
+  text: 启动时限
+startup-has-it-finished-starting/explorable2.controls.attempts.options.0.label:
+  source: sf66e8
+  linted: fuptkx
+  text: 30 秒
+startup-has-it-finished-starting/explorable2.controls.attempts.options.1.label:
+  source: lqi6w1
+  linted: 30i7m7
+  text: 90 秒
+startup-has-it-finished-starting/explorable2.results.0.text:
+  source: k7jx11
+  linted: okyej5
+  text: '**时限太短**，这回是启动探针让容器被杀死了。'
+startup-has-it-finished-starting/explorable2.results.1.text:
+  source: gy7u86
+  linted: uhw55c
+  text: '**<<servesAfter>> 秒后开始提供服务**，存活探针随即接手。剩余的时限不会造成任何延迟。'
 events:
-  source: gcfvj4
-  linted: vgdcz6
+  source: cl4ozu
+  linted: rzzawk
   text: |-
     ## 用事件排查 CrashLoopBackOff
 
@@ -158,12 +198,30 @@ events:
 
     `CrashLoopBackOff` 并不说明原因。它只表示 kubelet 正在等待下一次重启，等待时间一次比一次长，默认最长五分钟（002-16）。
 
-    要判断是不是探针造成的，就看 Pod 的**事件**（event）。kubelet 在这里报告失败的探测，`kubectl describe pod` 也会列出这些事件。这里的 404 说明服务进程已经起来了，只是没有这个路径。至于应用那边的情况，要看 `kubectl logs`。
-
     [[2]]
+
+    要判断是不是探针造成的，就看 Pod 的**事件**（event）。kubelet 在这里报告失败的探测，`kubectl describe pod` 也会列出这些事件。上面的 404 说明服务进程已经起来了，只是没有这个路径。至于应用那边的情况，要看 `kubectl logs`。
+
+    [[3]]
+events/explorable1.title:
+  source: 5i4vec
+  linted: v3ywl6
+  text: CrashLoopBackOff 是两次重启之间的等待
+events/explorable1.caption:
+  source: xj505r
+  linted: jtiyi4
+  text: 探针请求的路径并不存在。
+events/explorable1.alt:
+  source: sdt9pf
+  linted: 4bxjlh
+  text: 探测得到的都是 404，每失败三次，健康的容器就被杀死一次。重启前的等待一次比一次长，其间的请求全部失败。
+events/explorable1.results.0.text:
+  source: px16iq
+  linted: 52x3n6
+  text: '**路径写错，容器被杀死了 <<sigterms>> 次**，kubelet 重启它之前等得越来越久。'
 four-ways-to-check:
-  source: j3wdi8
-  linted: xm34k9
+  source: wtnfhm
+  linted: 89yf6y
   text: |-
     ## 探测机制：httpGet、tcpSocket、grpc 和 exec
 
@@ -175,13 +233,37 @@ four-ways-to-check:
     | `grpc` | `port`，可选 `service` | gRPC（一种远程过程调用协议）的标准健康检查服务返回 `SERVING` |
     | `exec` | `command` | 命令在容器中执行，退出码为 0 |
 
-    它们都能发现卡死吗？我们对一个卡死的服务进程测两次：先用只建立连接的 `nc -z`，再发一个请求：
+    它们都能发现卡死吗？
 
     [[1]]
 
-    端口是通的，因为进程卡住时，内核仍会替它接受连接。所以要选必须由应用自己响应的机制，比如用 `exec` 执行数据库自带的客户端。
+    端口一直是通的，因为进程卡住时，内核仍会替它接受连接。所以要选必须由应用自己响应的机制，比如用 `exec` 执行数据库自带的客户端。
 
     [[2]]
+four-ways-to-check/explorable1.title:
+  source: l2p3e6
+  linted: dh0gdb
+  text: 应用卡死了，端口却还开着
+four-ways-to-check/explorable1.caption:
+  source: emetsy
+  linted: y9wnxh
+  text: '`wiki` 又卡死了。`tcpSocket` 探针只是连一下它的端口。'
+four-ways-to-check/explorable1.alt:
+  source: kb0fs2
+  linted: 6w7g8x
+  text: 应用卡死，请求全部失败，tcpSocket 探针却一直成功。换成 httpGet 探针，失败三次后容器就会重启。
+four-ways-to-check/explorable1.controls.mechanism.label:
+  source: 8dsfuc
+  linted: k9so4a
+  text: 探测机制
+four-ways-to-check/explorable1.results.0.text:
+  source: phw9r6
+  linted: azyauk
+  text: '**卡死被发现了**，因为 `httpGet` 需要应用自己响应。'
+four-ways-to-check/explorable1.results.1.text:
+  source: 1h6qhz
+  linted: t3y4lz
+  text: '**探测全部成功，请求全部失败**。进程卡住了，内核仍在替它接受连接。'
 readiness-should-this-pod-get-traffic:
   source: 8iff2e
   linted: x5b4c9
@@ -208,9 +290,9 @@ readiness-should-this-pod-get-traffic/explorable1.title:
   linted: h7c1w3
   text: 就绪探针切走流量
 readiness-should-this-pod-get-traffic/explorable1.caption:
-  source: dxi41r
-  linted: b0o8g5
-  text: '`wiki` 又卡死了。去掉就绪探针，对比一下。'
+  source: 6mdfep
+  linted: wwdrz4
+  text: 现在有两个 Pod，其中 `wiki` 卡死了。箭头指向收到请求的 Pod。
 readiness-should-this-pod-get-traffic/explorable1.alt:
   source: puntxp
   linted: 58pmax
@@ -228,14 +310,16 @@ readiness-should-this-pod-get-traffic/explorable1.results.1.text:
   linted: '203524'
   text: '**始终有一半的请求失败**，因为卡死的 Pod 仍被视为就绪。'
 what-probes-cannot-repair:
-  source: vk6m26
-  linted: yn6t8q
+  source: rmhi2e
+  linted: ptjg48
   text: |-
     ## 每种探针该检查什么
 
     只要副本不是同时出故障，切走流量就管用。但假设你想让健康检查全面些，顺便查一下数据库之类的**共享依赖**（shared dependency）。它一出故障，所有副本的探测就会同时失败。
 
-    如果查数据库的是存活探针，所有副本都会被杀死，一遍又一遍，而重启是修不好数据库的。如果是就绪探针，所有副本都会从 Service 中摘除，客户端连错误页面都看不到，连接直接被拒绝。除非所有请求都离不开数据库，否则不该这样做，而应保持就绪，只让用到数据库的请求失败。
+    [[1]]
+
+    如果查数据库的是存活探针，所有副本都会被白白杀死。如果是就绪探针，所有副本都会从 Service 中摘除，客户端连错误页面都看不到，连接直接被拒绝。除非所有请求都离不开数据库，否则不该这样做，而应保持就绪，只让用到数据库的请求失败。
 
     三种探针的字段相同，区别在于失败后如何处理（002-49）。所以，每种探针只检查它的处理方式能解决的问题：
 
@@ -245,10 +329,50 @@ what-probes-cannot-repair:
     | 存活探针 | 杀死容器 | 进程本身，不涉及外部 |
     | 就绪探针 | 不再收到新流量 | 这个副本现在能否提供服务 |
 
-    [[1]]
+    [[2]]
+what-probes-cannot-repair/explorable1.title:
+  source: lfputp
+  linted: qnowso
+  text: 共享依赖让所有副本同时失败
+what-probes-cannot-repair/explorable1.caption:
+  source: 0sge9j
+  linted: 0axg4z
+  text: 数据库宕机了。其实没有它，两个 Pod 也能提供页面。
+what-probes-cannot-repair/explorable1.alt:
+  source: po0tkk
+  linted: yx4qrg
+  text: 如果由存活探针检查数据库，两个 Pod 会被反复杀死；如果由就绪探针检查，两个都会从 Service 中摘除。两种情况下都有请求失败，而探针都不检查数据库时，请求全部成功。
+what-probes-cannot-repair/explorable1.controls.tester.label:
+  source: 2rnaic
+  linted: vip407
+  text: 谁检查数据库
+what-probes-cannot-repair/explorable1.controls.tester.options.0.label:
+  source: p0jp1y
+  linted: ltkpgj
+  text: 存活探针
+what-probes-cannot-repair/explorable1.controls.tester.options.1.label:
+  source: ojhbgp
+  linted: tlmrxp
+  text: 就绪探针
+what-probes-cannot-repair/explorable1.controls.tester.options.2.label:
+  source: w48rmz
+  linted: ir90td
+  text: 都不查
+what-probes-cannot-repair/explorable1.results.0.text:
+  source: 8arfu5
+  linted: jgp5pl
+  text: '**两个 Pod 都被反复杀死**，而重启是修不好数据库的。'
+what-probes-cannot-repair/explorable1.results.1.text:
+  source: edjih5
+  linted: iu1olw
+  text: '**两个 Pod 都从 Service 中摘除了**，数据库恢复之前，请求全部失败。'
+what-probes-cannot-repair/explorable1.results.2.text:
+  source: 92lifk
+  linted: 0zf2c3
+  text: '**页面都能正常打开**。探针只检查副本自身。'
 stop-a-broken-release:
-  source: kywmcb
-  linted: l7bbzp
+  source: ndrga7
+  linted: ovl4ge
   text: |-
     ## 生产环境：用探针保障发布
 
@@ -260,9 +384,93 @@ stop-a-broken-release:
 
     [[2]]
 
-    新 Pod 始终不就绪，所以滚动更新停了下来，两个旧 Pod 继续提供服务。
+    新 Pod 始终不就绪，所以两个旧 Pod 继续提供服务。
 
     [[3]]
+
+    想调好启动慢的应用，可以把这些设置放在一起试试：
+
+    [[4]]
+stop-a-broken-release/explorable1.title:
+  source: r6ohb0
+  linted: b1y4uu
+  text: 就绪探针挡住有问题的版本
+stop-a-broken-release/explorable1.caption:
+  source: 4vlq8r
+  linted: nn88zn
+  text: 我们发布一个有问题的 `wiki` 版本。上方是新 Pod，下方是旧 Pod。
+stop-a-broken-release/explorable1.alt:
+  source: 0ufujq
+  linted: bhft41
+  text: 新 Pod 始终通不过就绪探测，所以请求仍然全部发往旧 Pod。没有这个探针，旧 Pod 会被删除，请求全部失败。
+stop-a-broken-release/explorable1.controls.probe.label:
+  source: g5ej0k
+  linted: q8vzgw
+  text: 就绪探针
+stop-a-broken-release/explorable1.results.0.text:
+  source: y0fgrc
+  linted: bo38zl
+  text: '**有问题的 Pod 接手了流量**，因为容器一启动，它就算就绪。'
+stop-a-broken-release/explorable1.results.1.text:
+  source: hg8pmf
+  linted: 3lv9kx
+  text: '**滚动更新停了下来，没有请求失败**。新 Pod 就绪之前，旧 Pod 会一直保留。'
+stop-a-broken-release/explorable2.title:
+  source: 3cehh4
+  linted: k6hd9t
+  text: 存活探针杀死了健康的应用
+stop-a-broken-release/explorable2.caption:
+  source: ir66jc
+  linted: xtulht
+  text: 拖动任意一个滑块，结束重启循环。再改用启动探针试试。
+stop-a-broken-release/explorable2.alt:
+  source: cqvmaj
+  linted: e07jpc
+  text: 一个容器的时间线，标出了各次探测和发给它的请求。如果应用启动完成前探测失败的次数太多，kubelet 就会杀死它，启动又得从头开始。
+stop-a-broken-release/explorable2.controls.start.label:
+  source: qgmbfu
+  linted: 737q8e
+  text: 启动耗时
+stop-a-broken-release/explorable2.controls.start.format:
+  source: odhkaj
+  linted: btnxlv
+  text: <<value>> 秒
+stop-a-broken-release/explorable2.controls.period.label:
+  source: tng9fx
+  linted: ktxg8n
+  text: 存活探针 periodSeconds
+stop-a-broken-release/explorable2.controls.threshold.label:
+  source: r52g9k
+  linted: j16sxm
+  text: 存活探针 failureThreshold
+stop-a-broken-release/explorable2.controls.startup.label:
+  source: xpf60f
+  linted: 6h8gvf
+  text: 启动探针
+stop-a-broken-release/explorable2.readouts.0.label:
+  source: qg3zif
+  linted: kntj53
+  text: 重启次数
+stop-a-broken-release/explorable2.results.0.text:
+  source: 80pb0t
+  linted: p5n3uq
+  text: '**没有重启**。启动探针最多可以尝试 15 次，存活探针要等它成功后才开始。'
+stop-a-broken-release/explorable2.results.1.text:
+  source: ia6177
+  linted: t5roq5
+  text: '**没有重启**。应用及时完成了启动。在生产环境中，应当用启动探针为它留出这段时间。'
+stop-a-broken-release/explorable2.results.2.text:
+  source: yak08c
+  linted: s3uqje
+  text: '**勉强赶上**。kubelet 在 <<firstSigterm>> 秒后杀死了容器，但后来有一次启动刚好及时完成。'
+stop-a-broken-release/explorable2.results.3.text:
+  source: nhu43j
+  linted: 8fou50
+  text: '**反复重启**。应用只差一点就能响应，容器却在第 <<firstSigterm>> 秒被杀死了。'
+stop-a-broken-release/explorable2.results.4.text:
+  source: ut2736
+  linted: x7anbf
+  text: '**反复重启**。应用启动需要 <<start>> 秒，容器却在第 <<firstSigterm>> 秒就被杀死了。'
 more-practice:
   source: 9fdn2f
   linted: j22son

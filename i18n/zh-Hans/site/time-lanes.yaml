@@ -78,22 +78,10 @@ hung:
   source: 28o862
   linted: blqobk
   text: 卡死 {value} 秒
-slow:
-  source: 2ms14r
-  linted: 252m66
-  text: 变慢但可用
 failing:
   source: djbsxp
   linted: 0ofhpc
   text: 无法服务
-backOff:
-  source: nby5yd
-  linted: 33siuy
-  text: 等待重启
-ended:
-  source: n7skbk
-  linted: ufv307
-  text: 不再重启
 keepsRunning:
   source: 1j1tfm
   linted: 74o6dr
@@ -118,10 +106,6 @@ killed:
   source: 3zgiyw
   linted: zisbah
   text: 被杀死
-needs:
-  source: nmypot
-  linted: mx52g0
-  text: 启动需要 {value} 秒
 startup:
   source: xpf60f
   linted: alb2j7
@@ -142,10 +126,6 @@ requests:
   source: cf1mxj
   linted: g7htiq
   text: 请求
-elsewhere:
-  source: l1vdjn
-  linted: 064yn5
-  text: 发往其他 Pod
 run:
   source: pe2tcd
   linted: zq227e
@@ -318,18 +298,10 @@ reconnected:
   source: ozkg4x
   linted: gcqo4n
   text: 已重新连接
-progress:
-  source: doteuu
-  linted: 00zjzv
-  text: 启动进度
 paused:
   source: aoip2p
   linted: gwvon2
   text: 暂停
-killsAt:
-  source: cxxv7w
-  linted: qy8a8x
-  text: 失败 {value} 次即终止
 noticed:
   source: p4d9n7
   linted: rc4wkv
@@ -382,10 +354,6 @@ lost:
   source: f7hqzw
   linted: l69txo
   text: 丢失 {value} 个
-finishLine:
-  source: sm8el1
-  linted: m5vvaq
-  text: 需要 {value} 秒
 signaled:
   source: rdegcj
   linted: aain1h

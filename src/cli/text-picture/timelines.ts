@@ -132,7 +132,7 @@ export function timelineOfVitals(vitals: VitalsPicture): Timeline {
     ),
   ];
   return {
-    window: { from: 0, to: length },
+    window: { from: vitals.from ?? 0, to: length },
     rows: rows.filter((row) => ("bars" in row ? row.bars : row.signs).length > 0),
     events: [],
   };

@@ -45,6 +45,8 @@ export interface PictureRun {
   readonly moment: "live" | "failed" | "passed";
   /** The report's verdict on a test run. A drawing takes its goal's marks from this, and never judges such a run itself. */
   readonly isSolved?: boolean | undefined;
+  /** In a level's test run: the id of the failed check that the sentence is about. */
+  readonly failedCheck?: string | undefined;
   /** Set in a failed run of a lab. */
   readonly told?: Told | undefined;
   /** Whether the cluster also has faults that have nothing to do with what is told. */

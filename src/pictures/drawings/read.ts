@@ -13,6 +13,7 @@ type AnyReader = Reader<string, unknown>;
 /** How far the learner has come. */
 export interface Standing {
   readonly isSolved?: boolean | undefined;
+  readonly failedCheck?: string | undefined;
   readonly seen?: readonly Sighting[] | undefined;
 }
 
@@ -21,7 +22,7 @@ export function drawRecording(
   recording: Recording,
   picture: LabPicture,
   moment: PictureRun["moment"] = "passed",
-  { isSolved, seen }: Standing = {},
+  { isSolved, failedCheck, seen }: Standing = {},
 ): (LabDrawing & Omit<Replay, "isEmpty">) | undefined {
   const reader = findReader(picture);
   const { start, frames } = recording;
@@ -32,7 +33,10 @@ export function drawRecording(
     moment === "live" || (moment === "failed" && seen !== undefined)
       ? createSight(listFacts(execution.world, picture), seen ?? [])
       : SEES_ALL;
-  const { data, facts } = reader.read({ ...runOf({ start, execution }, moment), sight, isSolved }, picture);
+  const { data, facts } = reader.read(
+    { ...runOf({ start, execution }, moment), sight, isSolved, failedCheck },
+    picture,
+  );
   const { isEmpty, ...replay } = reader.replay?.(data, moment) ?? { isEmpty: false };
   const drawing = drawingOf(picture, data, execution.world.simulation.now - start.simulation.now, facts);
   // A failed check is never drawn by a picture in which all is well.

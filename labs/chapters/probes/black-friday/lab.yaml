@@ -35,7 +35,7 @@ mustKeep:
 durationSeconds: 107
 faults: [{ atSeconds: 33, forSeconds: 14, outside: { name: database, condition: down } }]
 
-picture: { view: vitals, app: shop, checksOnly: true }
+picture: { view: vitals, app: shop, byStep: true, checksOnly: true }
 
 checks:
   - { id: starts, code: true }

@@ -1,4 +1,4 @@
-import { choice, list, mapping, number, text } from "../../schema/schema-parts.ts";
+import { choice, flag, list, mapping, number, text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
 const GOAL_KINDS = ["serve", "kill", "pass", "survive"] as const;
@@ -13,6 +13,7 @@ interface VitalsGoal {
 export interface VitalsOptions {
   readonly app: string;
   readonly goals?: readonly VitalsGoal[];
+  readonly byStep?: boolean;
   readonly drag?: Readonly<Partial<Record<"kill" | "period", string>>>;
 }
 
@@ -32,6 +33,7 @@ export const vitalsFormat: PictureFormat<VitalsOptions> = {
   fields: {
     app: text("The name of a Pod, or of its workload."),
     goals: list("The times that the task is about, which get dashed outlines.", goal),
+    byStep: flag("A failed run shows only the goal of its failed check, and the time since the goal before it."),
     drag: mapping("The controls that can be dragged.", [], {
       kill: text("The liveness probe's failureThreshold, in a run with a hang."),
       period: text("The liveness probe's periodSeconds, in a run that begins with the Pod."),

@@ -74,7 +74,12 @@ function levelDrawing(
     const drawing =
       reader && run
         ? drawRun(reader, { ...run, sight, isSolved, hasOtherFaults })
-        : figureDrawing(recordSchedule(grading, drawn), picture, { isSolved, seen }, failure && "failed");
+        : figureDrawing(
+            recordSchedule(grading, drawn),
+            picture,
+            { isSolved, seen, failedCheck: failure?.id },
+            failure && "failed",
+          );
     return drawing && { ...drawing, showsTrouble: !isSolved };
   };
   const drawing = draw(submission, failure === undefined);

@@ -12,7 +12,8 @@ import { FallingRequests, GrowingArrow } from "./crossings.tsx";
 import { EndHandle, Handle } from "./handle.tsx";
 import { goalLabelOf, layOutLanes, type RowOf } from "./layout.ts";
 import type { LaneBar, LanesPicture, LaneMark } from "./model.ts";
-import { bottomOf, GrowingBar, Label, LINE_PITCH, type LaneRow, Title } from "./parts.tsx";
+import { bottomOf, GrowingBar, Label, LINE_PITCH, type LaneRow } from "./parts.tsx";
+import { Title } from "./title.tsx";
 import { ServiceScene } from "./service-scene.tsx";
 
 // Only `handover` and `status` need these.

@@ -3,10 +3,9 @@ import type { ReactNode } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
 import { clamp, type Point } from "../../../views/geometry.ts";
 import { useNames } from "../../kit/shapes/names.ts";
-import { Pod } from "../../kit/shapes/shapes.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
 import { useScale } from "./chart.tsx";
-import type { LaneBar, LaneIcon, LaneTone } from "./model.ts";
+import type { LaneBar, LaneTone } from "./model.ts";
 
 /** The vertical extent of a lane. */
 export interface LaneRow {
@@ -19,24 +18,13 @@ export function bottomOf({ y, height }: LaneRow): number {
 }
 
 export const LINE_PITCH = 16;
-const TITLE = { iconRadius: 11, afterIcon: 29, width: 76, linePitch: 17, narrowOffset: 9 };
 const BAR = { gap: 1, widthMin: 2, hollowWidthMin: 6, twoLinesFrom: 34 };
 /** A bar's text leaves room for a badge at its end. */
 const BAR_TEXT = { plain: { padding: 2, shift: 0 }, withBadge: { padding: 18, shift: 4 } };
 const NARROW_TEXT_SCALE = 0.95;
 const ANCHORS = { 0: "start", 0.5: "middle", 1: "end" } as const;
-const LAST_SPACE = / (?=[^ ]*$)/;
 /** The first space, unless only a unit follows it. */
 const FIRST_SPACE = / (?=..)/;
-
-const ICONS: Readonly<Record<Exclude<LaneIcon, "pod">, string>> = {
-  node: "M-9-5V4Q-9 7-6 7H6Q9 7 9 4V-5M-9 2H9",
-  service: "M-4-6H4A6 6 0 0 1 4 6H-4A6 6 0 0 1-4-6M-4 0H4",
-  clock: "M0-8A8 8 0 0 0 0 8A8 8 0 0 0 0-8M0-4V0L3 2",
-  file: "M-6-9H2L7-4V9H-6ZM2-9V-4H7",
-  process: "M-9-7H9V7H-9ZM-5-3-2 0-5 3M1 3H5",
-  object: "M-8-8H8V8H-8ZM-4-3H4M-4 0H4M-4 3H1",
-};
 
 interface LabelProps extends Point {
   readonly text: string;
@@ -61,52 +49,6 @@ export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode 
     >
       {text}
     </text>
-  );
-}
-
-interface TitleProps extends LaneRow {
-  readonly text: string;
-  readonly icon?: LaneIcon;
-  /** Above its lane, it then hides the lines that would run between its letters. */
-  readonly isBacked?: boolean;
-}
-
-export function Title({ text, icon, isBacked = false, y, height }: TitleProps): ReactNode {
-  const { isNarrow, left } = useScale();
-  if (isNarrow)
-    return (
-      <>
-        {isBacked && (
-          <rect
-            x={left}
-            y={y - TITLE.narrowOffset - LINE_PITCH / 2}
-            width={widthOf(text, "bold", "large") + TITLE.narrowOffset}
-            height={LINE_PITCH}
-            fill="var(--surface)"
-          />
-        )}
-        <Label x={left + TITLE.narrowOffset} y={y - TITLE.narrowOffset} text={text} align={0} />
-      </>
-    );
-  const middle = y + height / 2;
-  const wraps = icon !== undefined && widthOf(text, "sans", "large") > TITLE.width;
-  const lines = wraps ? text.split(LAST_SPACE) : [text];
-  return (
-    <>
-      {icon === "pod" ? <Pod x={TITLE.iconRadius} y={middle} radius={TITLE.iconRadius} /> : null}
-      {icon === undefined || icon === "pod" ? null : (
-        <path className="lane-line" d={ICONS[icon]} transform={`translate(${TITLE.iconRadius} ${middle})`} />
-      )}
-      {lines.map((line, index) => (
-        <Label
-          key={line}
-          x={icon === undefined ? 0 : TITLE.afterIcon}
-          y={middle + (index - (lines.length - 1) / 2) * TITLE.linePitch}
-          text={line}
-          align={0}
-        />
-      ))}
-    </>
   );
 }
 

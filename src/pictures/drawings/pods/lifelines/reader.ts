@@ -1,30 +1,16 @@
 // One Pod's container as it starts, serves and is killed, with its probes and requests.
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
 import { totalSeconds } from "../../reading/measures.ts";
-import { livesOf, mostAffected, type Outcome, outcomeOfRequest, requestsOf } from "../../reading/pod-life.ts";
-import { sampleRun, secondsOf, spansOf } from "../../reading/samples.ts";
-import type { Span } from "../../sketch/model.ts";
-import { type LifelinePhase, phasesOf } from "./read-phases.ts";
-import { type ProbeRow, probeRowsOf, unhealthyLines } from "./read-probes.ts";
-
-export interface LifelinesPicture {
-  readonly length: number;
-  readonly name: string;
-  readonly phases: readonly LifelinePhase[];
-  readonly kills: readonly number[];
-  readonly probes: readonly ProbeRow[];
-  readonly requests: readonly Outcome[];
-  /** The requests that went to other Pods. */
-  readonly elsewhere: readonly Outcome[];
-  /** When a readiness probe kept the Pod out of its Services. */
-  readonly unready: readonly Span[];
-}
+import { livesOf, mostAffected, type PodLife } from "../../reading/pod-life.ts";
+import { type SampledRun, sampleRun, secondsOf, spansOf } from "../../reading/samples.ts";
+import type { VitalsPicture } from "../vitals/model.ts";
+import { readTimeline } from "../vitals/read-timeline.ts";
+import { unhealthyLines } from "./read-probes.ts";
 
 /** The share of the run that passes between the outcome and the verdict. */
 const VERDICT_DELAY = 0.1;
-const NO_POD = { name: "", phases: [], kills: [], probes: [], requests: [], elsewhere: [], unready: [] };
 
-export const lifelinesReader: Reader<"lifelines", LifelinesPicture> = {
+export const lifelinesReader: Reader<"lifelines", VitalsPicture> = {
   read: lifelinesOf,
   showsTrouble: ({ kills, phases }) => kills.length > 0 || phases.some(({ state }) => state !== "serving"),
   measures: ({ phases }) => {
@@ -34,17 +20,12 @@ export const lifelinesReader: Reader<"lifelines", LifelinesPicture> = {
   replay: ({ phases, length }) => ({ isEmpty: phases.length === 0, window: { from: 0, to: length } }),
 };
 
-/** Shows the Pod with the most failed probes. */
-function lifelinesOf(recorded: RecordedRun): PictureResult<LifelinesPicture> {
+function lifelinesOf(recorded: RecordedRun): PictureResult<VitalsPicture> {
   const run = sampleRun(recorded);
   const { length } = run;
-  const life = mostAffected(livesOf(run), (candidate) => unhealthyLines(run, candidate).length);
-  if (life === undefined) return { data: { ...NO_POD, length } };
-  const phases = phasesOf(run, life);
-  const requests = requestsOf(run);
-  const starts = phases.filter(({ state }) => state === "starting").map(({ from }) => from);
-  const probes = probeRowsOf(run, life, starts);
-  const unready = spansOf(run, (sample) => life.activityAt(sample)?.pod.status.containerStatuses?.[0]?.ready === false);
+  const lives = livesOf(run);
+  const data = readTimeline(run, { lives, life: chooseLife(run, lives) });
+  const { phases, kills } = data;
   const restarts = spansOf(run, ({ pods }) =>
     pods
       .flatMap(({ pod }) => pod.status.containerStatuses ?? [])
@@ -52,27 +33,25 @@ function lifelinesOf(recorded: RecordedRun): PictureResult<LifelinesPicture> {
   );
   const serving = phases.find(({ state }) => state === "serving");
   const hang = phases.find(({ state }) => state === "hung");
-  // A hang ends, the application serves, or a second kill shows that the restarts are a loop.
-  const decidedAt = hang?.to ?? serving?.from ?? life.sigterms[1] ?? length;
+  // A second kill shows that the restarts are a loop, or the application serves until the end.
+  const decidedAt = kills[1] ?? (phases.at(-1)?.state === "serving" ? phases.at(-1)?.from : undefined) ?? length;
   return {
-    data: {
-      length,
-      name: life.name,
-      phases,
-      kills: life.sigterms,
-      probes,
-      // A request that found no endpoint counts for this Pod.
-      requests: requests.filter(({ ip = life.ip }) => ip === life.ip).map(outcomeOfRequest),
-      elsewhere: requests.filter(({ ip = life.ip }) => ip !== life.ip).map(outcomeOfRequest),
-      unready: probes.some(({ type }) => type === "readiness") ? unready : [],
-    },
+    data,
     facts: {
-      sigterms: life.sigterms.length,
-      firstSigterm: secondsOf(life.sigterms[0]),
+      sigterms: kills.length,
+      firstSigterm: secondsOf(kills[0]),
       servesAfter: secondsOf(serving?.from),
       hungFor: secondsOf(hang && hang.to - hang.from),
     },
     moments: restarts.map(({ from, value }) => ({ share: from / length, facts: { restarts: value } })),
     reveal: Math.min(1, decidedAt / length + VERDICT_DELAY),
   };
+}
+
+/** The Pod with the most failed probes. Without any, it is one that fails unnoticed. */
+function chooseLife(run: SampledRun, lives: readonly PodLife[]): PodLife | undefined {
+  const failing = lives.filter(({ activityAt }) =>
+    run.samples.some((sample) => ["hung", "failing"].includes(activityAt(sample)?.container?.state ?? "")),
+  );
+  return mostAffected([...failing, ...lives], (life) => unhealthyLines(run, life).length);
 }

@@ -1,20 +1,18 @@
 // The container: a ramp while it starts, a block with its face while it runs, and a gap after a kill.
-import type { CSSProperties, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { vitalsText } from "../../../text/vitals.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { elapsed, useScale } from "../../general/lanes/chart.tsx";
 import { bottomOf, GrowingBar, LINE_PITCH, type LaneRow } from "../../general/lanes/parts.tsx";
 import { Expression, type Mood } from "../../kit/cluster/face.tsx";
 import { widthOf, wrap } from "../../kit/layout/fit.ts";
-import { isGoalMet, WANTED_STYLE, WON_STYLE } from "../../kit/shapes/goal.tsx";
 import { Pod } from "../../kit/shapes/shapes.tsx";
-import { levelOf, Slope, UnfinishedSlopes } from "../lifelines/ramp.tsx";
 import type { LifelinePhase } from "../lifelines/read-phases.ts";
-import { placeGoals } from "./goals.tsx";
-import { BAR_HEIGHT, isWantedFailure, KILL_HEIGHT, type VitalsPartProps } from "./layout.ts";
+import { BAR_HEIGHT, KILL_HEIGHT, type VitalsPartProps, widthOfMillis } from "./layout.ts";
 import { Outage } from "./outage.tsx";
 import { phaseKeyOf } from "./phase-key.ts";
 import { Plate } from "./plate.tsx";
+import { levelOf, Slope, UnfinishedSlopes } from "./ramp.tsx";
 
 const LOOKS = {
   serving: { tone: "good", mood: "happy" },
@@ -31,51 +29,35 @@ const PADDING = 3;
 /** A shorter ramp has no room for its duration. */
 const LABELED_RAMP_MIN = 56;
 
-export function Body({ data, layout: { body }, isWon }: VitalsPartProps): ReactNode {
+export function Body(parts: VitalsPartProps): ReactNode {
+  const { data, layout, win } = parts;
   const { now } = useScale();
   const phases = elapsed(data.phases, now);
-  const wonStyleOf = ({ from, to }: LifelinePhase): CSSProperties =>
-    isWantedFailure(data, (from + to) / 2) ? WANTED_STYLE : WON_STYLE;
   return (
     <>
       {phases.map((phase) => (
-        <g key={phase.from} style={isWon ? wonStyleOf(phase) : undefined}>
-          <Block phase={phase} data={data} {...body} />
+        <g key={phase.from} style={win?.phaseStyleAt((phase.from + phase.to) / 2)}>
+          <Block phase={phase} data={data} {...layout.body} />
         </g>
       ))}
-      {isWon ? null : <UnfinishedSlopes data={data} ramp={body} />}
+      {win ? null : <UnfinishedSlopes {...parts} />}
     </>
   );
 }
 
 /** The bolts, and the notes that they pass behind. */
 export function Kills(parts: VitalsPartProps): ReactNode {
-  const { data } = parts;
-  const { x, now } = useScale();
+  const { data, hasGrips = false } = parts;
+  const scale = useScale();
   const start = data.phases
-    .filter(({ state, startMillis }) => state === "starting" && x(startMillis) - x(0) > LABELED_RAMP_MIN)
+    .filter(({ state, startMillis }) => state === "starting" && widthOfMillis(scale, startMillis) > LABELED_RAMP_MIN)
     .find((phase) => listKillsIn(phase, data).length > 0);
   return (
     <>
       <Outage {...parts} />
       <Bolts {...parts} />
-      <FrozenStart {...parts} />
-      {start && start.from < now && !data.outage ? <StartTime phase={start} {...parts} /> : null}
+      {start && start.from < scale.now && !data.outage && !hasGrips ? <StartTime phase={start} {...parts} /> : null}
     </>
-  );
-}
-
-/** A frozen start that is cut short looks like any other, so a pin marks it. */
-function FrozenStart({ data: { hangDuringStartAt }, layout: { body, isLow } }: VitalsPartProps): ReactNode {
-  const { x, now } = useScale();
-  if (hangDuringStartAt === undefined || now < hangDuringStartAt) return null;
-  const text = vitalsText.frozenStart();
-  const y = isLow ? body.y + KILL_HEIGHT / 2 : bottomOf(body) + LINE_PITCH / 2 + 2 * PADDING;
-  return (
-    <g data-tone="bad">
-      <path className="lane-line" d={`M${x(hangDuringStartAt)} ${y}V${bottomOf(body) - BAR_HEIGHT / 2}`} />
-      <Plate x={x(hangDuringStartAt) + widthOf(text, "bold", "large") / 2 - PADDING} y={y} text={text} tone="bad" />
-    </g>
   );
 }
 
@@ -89,8 +71,8 @@ function StartTime({ phase, ...parts }: VitalsPartProps & { readonly phase: Life
   const text = vitalsText.needs({ seconds: Math.round(phase.startMillis / 1000) });
   const width = widthOf(text, "bold", "large");
   const end = scale.x(phase.from + phase.startMillis);
-  const taken = placeGoals(parts, scale).filter(({ kind, label }) => kind !== "serve" && label.left < end + width);
-  const left = Math.max(end, ...taken.map(({ label }) => label.right + 2 * PADDING));
+  const taken = parts.labels.filter(({ kind, left }) => kind !== "serve" && left < end + width);
+  const left = Math.max(end, ...taken.map(({ right }) => right + 2 * PADDING));
   return <Plate x={left + width / 2} y={parts.layout.body.y - LINE_PITCH / 2} text={text} tone="wait" />;
 }
 
@@ -101,7 +83,9 @@ function Block({
 }: LaneRow & Pick<VitalsPartProps, "data"> & { readonly phase: LifelinePhase }): ReactNode {
   const { x } = useScale();
   const { state, from, to } = phase;
-  if (state === "starting") return <Slope phase={phase} hasLabel {...row} />;
+  // The edge of a goal would cross the word.
+  const hasLabel = !data.goals.some((goal) => goal.kind === "survive" && from < goal.to && goal.to < to);
+  if (state === "starting") return <Slope phase={phase} hasLabel={hasLabel} {...row} />;
   const text = vitalsText[phaseKeyOf(state, data)]();
   if (state === "backOff" || state === "ended") {
     const height = Math.min(row.height, 2 * BAR_HEIGHT);
@@ -161,13 +145,12 @@ function Patient({ radius, mood, tone, ...point }: PatientProps): ReactNode {
 }
 
 /** A bolt strikes from the probes at each kill, and leaves the container where it was. A kill that the task wants is green. */
-function Bolts({ data: { kills, phases, goals }, layout: { sky, body }, verdict, isWon }: VitalsPartProps): ReactNode {
+function Bolts({ data: { kills, phases }, layout: { sky, body }, wantedKills = [], win }: VitalsPartProps): ReactNode {
   const { x, now } = useScale();
-  const met = goals.filter((goal) => goal.kind === "kill" && isGoalMet(goal, verdict));
   return kills
     .filter((at) => at <= now)
     .map((at) => {
-      const tone = isWon || met.some(({ from, to }) => from <= at && at <= to) ? "good" : "bad";
+      const tone = win || wantedKills.some(({ from, to }) => from <= at && at <= to) ? "good" : "bad";
       const struck = elapsed(phases, at).at(-1);
       const y = Math.max(body.y + RADIUS.killed, bottomOf(body) - (struck ? levelOf(struck) : 0) * body.height);
       const top = struck?.state === "starting" ? Math.max(sky.y, y - RADIUS.killed - BOLT_LENGTH_MAX) : sky.y;

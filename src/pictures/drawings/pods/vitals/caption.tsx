@@ -5,23 +5,20 @@ import { vitalsText } from "../../../text/vitals.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { Label } from "../../general/lanes/parts.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
-import { placeGoals } from "./goals.tsx";
 import { listGates, type VitalsPartProps } from "./layout.ts";
 
 const SWATCH = { size: 12, gap: 5 };
 const GAP = 12;
 
-export function Caption(parts: VitalsPartProps): ReactNode {
-  const { data, layout } = parts;
-  const scale = useScale();
-  const { x, left, right, now } = scale;
+export function Caption({ data, layout, labels }: VitalsPartProps): ReactNode {
+  const { x, left, right, now } = useScale();
   const y = layout.captionY;
   const title = vitalsText.customers();
   const key = timeLanesText.notReady();
   const keyWidth = widthOf(key, "sans", "large");
   const gates = listGates(data, layout, x).filter(({ from }) => from < now);
   const hasKey = gates.length > 0 && gates.every(({ from, to }) => x(to) - x(from) <= keyWidth + SWATCH.gap);
-  const end = placeGoals(parts, scale).find(({ kind }) => kind === "serve")?.label.left ?? right;
+  const end = labels.find(({ kind }) => kind === "serve")?.left ?? right;
   const titleEnd = left + widthOf(title, "bold", "large");
   const keyRoom = hasKey ? GAP + SWATCH.size + SWATCH.gap + keyWidth : 0;
   const hasTitle = data.spare === undefined && titleEnd + keyRoom < end;

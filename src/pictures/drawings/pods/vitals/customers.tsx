@@ -1,28 +1,24 @@
 // The customers, each with an arrow to the Pod that got its request if there are two.
-import type { CSSProperties, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import { vitalsText } from "../../../text/vitals.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { bottomOf, GrowingBar } from "../../general/lanes/parts.tsx";
 import { Face } from "../../kit/cluster/face.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
-import { FADED, WANTED_STYLE, WON_STYLE } from "../../kit/shapes/goal.tsx";
-import { isWantedFailure, listGates, type VitalsPartProps } from "./layout.ts";
+import { listGates, type VitalsPartProps } from "./layout.ts";
 
-const EXCUSED = { ...WON_STYLE, opacity: FADED };
-
-export function Customers({ data, layout, isWon }: VitalsPartProps): ReactNode {
+export function Customers({ data, layout, win }: VitalsPartProps): ReactNode {
   const { x, now } = useScale();
   const { faces, body, gate, isLow } = layout;
   const radius = faces.height / 2;
   const y = faces.y + radius;
   const spare = isLow ? undefined : data.spare;
   const past = data.customers.filter(({ at }) => at <= now);
-  const wonStyleAt = (at: number): CSSProperties => (isWantedFailure(data, at) ? WANTED_STYLE : EXCUSED);
   return (
     <>
       {past.map(({ at, isServed, pod }) => (
-        <g key={at} data-tone={isServed ? "good" : "bad"} style={isWon && !isServed ? wonStyleAt(at) : undefined}>
+        <g key={at} data-tone={isServed ? "good" : "bad"} style={isServed ? undefined : win?.failureStyleAt(at)}>
           {spare && pod === "own" ? (
             <path className="lane-line" d={`M${x(at)} ${y}V${bottomOf(body) + 2}m-3 4 3-4 3 4`} />
           ) : null}
@@ -38,10 +34,8 @@ export function Customers({ data, layout, isWon }: VitalsPartProps): ReactNode {
         return <GrowingBar key={from} bar={{ from, to, tone: "act", text }} {...gate} />;
       })}
       {spare?.ready.map((span) => {
-        // A replica's name is random, and says nothing.
-        const isReplica = spare.name.startsWith(`${data.name}-`);
-        const isWide = x(span.to) - x(span.from) > widthOf(spare.name, "bold", "large");
-        const text = isWide && !isReplica ? spare.name : vitalsText.spare();
+        const { name = vitalsText.spare() } = spare;
+        const text = x(span.to) - x(span.from) > widthOf(name, "bold", "large") ? name : vitalsText.spare();
         return <GrowingBar key={span.from} bar={{ ...span, tone: "good", text }} {...layout.spare} />;
       })}
     </>

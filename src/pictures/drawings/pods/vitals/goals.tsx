@@ -3,19 +3,20 @@ import type { ReactNode } from "react";
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
 import type { Verdict } from "../../contract.ts";
 import { type Scale, useScale } from "../../general/lanes/chart.tsx";
-import { LINE_PITCH } from "../../general/lanes/parts.tsx";
 import { Expression } from "../../kit/cluster/face.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
 import { GoalBadge, GoalLabel, GoalOutline, isGoalMet } from "../../kit/shapes/goal.tsx";
 import { Pod } from "../../kit/shapes/shapes.tsx";
 import { goalTextOf } from "./goal-text.ts";
-import { BAR_HEIGHT, KILL_HEIGHT, type VitalsPartProps } from "./layout.ts";
+import { BAR_HEIGHT, KILL_HEIGHT, LABEL_LIFT, type VitalsPartProps } from "./layout.ts";
 import { Backing } from "./plate.tsx";
 import type { VitalsGoal } from "./model.ts";
 
 const MARGIN = 4;
 const WANTED_POD_RADIUS = 11;
-const LABEL_LIFT = LINE_PITCH / 2 + 2;
+
+type Placed = Pick<VitalsPartProps, "data" | "layout">;
+type GoalProps = Placed & { readonly verdict: Verdict };
 
 /** The goals of one kind, which share a row and a label. */
 interface GoalRow {
@@ -24,7 +25,7 @@ interface GoalRow {
   readonly label: { readonly text: string; readonly left: number; readonly right: number; readonly y: number };
 }
 
-export function placeGoals(parts: VitalsPartProps, scale: Scale): readonly GoalRow[] {
+export function placeGoals(parts: Placed, scale: Scale): readonly GoalRow[] {
   const { x, width } = scale;
   return [...Map.groupBy(parts.data.goals, ({ kind }) => kind)].map(([kind, spans]) => {
     const { labelY, ...row } = rowOf(kind, parts);
@@ -41,10 +42,7 @@ export function placeGoals(parts: VitalsPartProps, scale: Scale): readonly GoalR
 }
 
 /** An outline surrounds what its goal is about: the customers, the container, its probe's results, or where a bolt lands. */
-function rowOf(
-  kind: VitalsGoal["kind"],
-  { data, layout }: VitalsPartProps,
-): Pick<Box, "y" | "height"> & { labelY: number } {
+function rowOf(kind: VitalsGoal["kind"], { data, layout }: Placed): Pick<Box, "y" | "height"> & { labelY: number } {
   const { faces, body, captionY, isLow, probeY } = layout;
   if (kind === "serve") return { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY };
   if (kind === "survive")
@@ -66,7 +64,7 @@ function isFilled(goal: VitalsGoal, verdict: Verdict, { now, window }: Scale): b
 export function GoalOutlines({
   kinds,
   ...parts
-}: VitalsPartProps & { readonly kinds: readonly VitalsGoal["kind"][] }): ReactNode {
+}: GoalProps & { readonly kinds: readonly VitalsGoal["kind"][] }): ReactNode {
   const scale = useScale();
   const goals = placeGoals(parts, scale).flatMap((row) => (kinds.includes(row.kind) ? row.goals : []));
   return goals.map((goal) => {
@@ -84,14 +82,14 @@ export function GoalOutlines({
 }
 
 /** The corner of an outline that has room for its check mark. */
-function cornerOf(kind: VitalsGoal["kind"], { x, y, width, height }: Box, { data, layout }: VitalsPartProps): Point {
+function cornerOf(kind: VitalsGoal["kind"], { x, y, width, height }: Box, { data, layout }: Placed): Point {
   if (kind === "survive") return { x, y };
   const isAboveLabel = kind === "serve" && (data.spare === undefined || layout.isLow);
   return { x: x + width, y: isAboveLabel ? y : y + height };
 }
 
 /** They lie on top, so that bolts pass behind them. */
-export function GoalLabels(parts: VitalsPartProps): ReactNode {
+export function GoalLabels(parts: GoalProps): ReactNode {
   const { verdict } = parts;
   const scale = useScale();
   return placeGoals(parts, scale).map(({ kind, goals, label: { text, left, right, y } }) => (

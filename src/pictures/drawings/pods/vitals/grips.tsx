@@ -1,10 +1,12 @@
-// The handles of the liveness probe. Each hangs from one of its attempts, and follows its setting before the run does.
+// The handles of the liveness probe, each of which hangs from one of its attempts, and that of the start-up time. They
+// follow their settings before the run does.
 import type { ReactNode } from "react";
+import { vitalsText } from "../../../text/vitals.ts";
 import { clamp } from "../../../views/geometry.ts";
 import { timeAt, useScale } from "../../general/lanes/chart.tsx";
 import { Label } from "../../general/lanes/parts.tsx";
 import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
-import type { Slider } from "../../kit/controls/slider.ts";
+import { type Settable, type Slider, sliderOf } from "../../kit/controls/slider.ts";
 import { widthOf } from "../../kit/layout/fit.ts";
 import { layOut } from "./layout.ts";
 import type { VitalsPicture } from "./model.ts";
@@ -14,30 +16,53 @@ const BOLT_GAP = 14;
 /** The period's knob hangs from the fifth attempt, so that a step is wide enough for a finger. */
 const PERIOD_STEP_MILLIS = 5000;
 
-interface Props {
+interface Props extends Settable {
   readonly data: VitalsPicture;
-  readonly kill: Slider | undefined;
-  readonly period: Slider | undefined;
+  /** The controls that the handles set. */
+  readonly drag: Readonly<Partial<Record<"kill" | "period" | "finish", string>>>;
 }
 
-export function LivenessGrips({ data, kill, period }: Props): ReactNode {
-  const y = layOut(data, useScale()).sky.y + STEM;
+export function Grips({ data, drag, ...settable }: Props): ReactNode {
+  const { sky, body } = layOut(data, useScale());
+  const [kill, period, finish] = [drag.kill, drag.period, drag.finish].map((name) => sliderOf(settable, name));
+  const y = sky.y + STEM;
   const liveness = data.probes.find(({ type }) => type === "liveness");
   if (liveness === undefined) return null;
   const { results, periodMillis, timeoutMillis } = liveness;
   const tick = results[0]?.since ?? 0;
-  const firstFailure = tick + Math.ceil(((data.hangAt ?? tick) - tick) / periodMillis) * periodMillis + timeoutMillis;
+  const firstFailure =
+    data.hangAt === undefined
+      ? (results[0]?.at ?? 0)
+      : tick + Math.ceil((data.hangAt - tick) / periodMillis) * periodMillis + timeoutMillis;
   const interval = Math.max(periodMillis, timeoutMillis);
   return (
     <>
-      {kill && <FieldGrip field="failureThreshold" slider={kill} y={y} first={firstFailure} stepMillis={interval} />}
+      {kill && (
+        <TimeGrip
+          text={`failureThreshold: ${kill.value}`}
+          slider={kill}
+          y={y}
+          first={firstFailure}
+          stepMillis={interval}
+        />
+      )}
       {period && (
-        <FieldGrip
-          field="periodSeconds"
+        <TimeGrip
+          text={`periodSeconds: ${period.value}`}
           slider={period}
           y={y}
           first={PERIOD_STEP_MILLIS}
           stepMillis={PERIOD_STEP_MILLIS}
+        />
+      )}
+      {finish && (
+        <TimeGrip
+          text={vitalsText.needs({ seconds: finish.value })}
+          slider={finish}
+          y={body.y}
+          first={(data.phases[0]?.from ?? 0) + 1000}
+          stepMillis={1000}
+          stem={body.height}
         />
       )}
     </>
@@ -57,25 +82,26 @@ export function ThresholdLabel({ data }: Pick<Props, "data">): ReactNode {
   return <Label x={right} y={layOut(data, scale).sky.y + STEM} text={text} tone="act" align={1} />;
 }
 
-interface FieldGripProps {
-  readonly field: string;
+interface TimeGripProps {
+  readonly text: string;
   readonly slider: Slider;
   readonly y: number;
   /** The time at which it stands for the value 1. */
   readonly first: number;
   readonly stepMillis: number;
+  /** How far its line reaches down. By default, it reaches up to the probes. */
+  readonly stem?: number;
 }
 
-function FieldGrip({ field, slider, y, first, stepMillis }: FieldGripProps): ReactNode {
+function TimeGrip({ text, slider, y, first, stepMillis, stem = -STEM - 4 }: TimeGripProps): ReactNode {
   const scale = useScale();
   const x = scale.x(first + (slider.value - 1) * stepMillis);
-  const text = `${field}: ${slider.value}`;
   const width = knobWidth(text);
   const valueAt = (position: number): number => 1 + (timeAt(scale, position) - first) / stepMillis;
   return (
     <Grip slider={slider} axis="x" x={x} y={y} valueAt={valueAt}>
-      <path d={`M0 0V${-STEM - 4}`} stroke="var(--act)" strokeWidth={2} />
-      <Knob x={clamp(-width / 2, -x, scale.width - x - width)} y={0} axis="x" text={text} />
+      <path d={`M0 0V${stem}`} stroke="var(--act)" strokeWidth={2} />
+      <Knob x={clamp(stem > 0 ? -STEM / 2 : -width / 2, -x, scale.width - x - width)} y={0} axis="x" text={text} />
     </Grip>
   );
 }

@@ -1,13 +1,15 @@
 // From the top: the probes, the sky that a bolt crosses, the container, its customers, and a spare Pod.
-import type { Verdict } from "../../contract.ts";
+import type { CSSProperties } from "react";
 import type { Scale } from "../../general/lanes/chart.tsx";
 import type { LaneRow } from "../../general/lanes/parts.tsx";
 import type { Span } from "../../sketch/model.ts";
-import type { VitalsPicture } from "./model.ts";
+import type { VitalsGoal, VitalsPicture } from "./model.ts";
 
 export const BAR_HEIGHT = 20;
 /** The top of the container, where a bolt lands. */
 export const KILL_HEIGHT = 27;
+/** From the top of a shape to the middle of its label. */
+export const LABEL_LIFT = 10;
 const PROBE_PITCH = 44;
 const SKY = { full: 46, low: 20 };
 const BODY = { min: 40, max: 140 };
@@ -29,11 +31,15 @@ export interface VitalsLayout {
   readonly spare: LaneRow;
 }
 
-export function layOut({ probes, spare }: VitalsPicture, { bottom, left, right }: Scale): VitalsLayout {
+export function layOut(
+  { probes, spare, customers, goals }: VitalsPicture,
+  { bottom, left, right }: Scale,
+): VitalsLayout {
+  const hasFaces = customers.length + goals.length > 0;
   const faceHeight = 2 * FACE_SHARE * (right - left);
   const probesHeight = Math.max(1, probes.length) * PROBE_PITCH;
   const spareHeight = spare === undefined ? 0 : BAR_HEIGHT + WAY.spare;
-  const room = bottom - CAPTION - faceHeight;
+  const room = hasFaces ? bottom - CAPTION - faceHeight : bottom;
   const free = room - probesHeight - spareHeight - WAY.full;
   const isLow = free < SKY.low + BODY.min;
   const facesY = isLow ? room : room - spareHeight;
@@ -67,12 +73,26 @@ export function listGates(
 export interface VitalsPartProps {
   readonly data: VitalsPicture;
   readonly layout: VitalsLayout;
-  readonly verdict: Verdict;
-  /** Whether the level is solved, and its run has played. */
-  readonly isWon: boolean;
+  /** The labels of the goals, or the Pod's name, to which other labels give way. */
+  readonly labels: readonly {
+    readonly kind: VitalsGoal["kind"] | "name";
+    readonly left: number;
+    readonly right: number;
+  }[];
+  /** Whether handles tell the time of a start and of a kill. */
+  readonly hasGrips?: boolean;
+  /** The times in which a kill meets a goal. */
+  readonly wantedKills?: readonly Span[];
+  /** Set once the level is solved, and its run has played. */
+  readonly win?: Win | undefined;
 }
 
-/** Whether the task wants a failure at this time, because it asks for a probe that misses it. */
-export function isWantedFailure({ goals }: VitalsPicture, at: number): boolean {
-  return goals.some(({ kind, from, to }) => kind === "pass" && from <= at && at <= to);
+/** How the container and a failed request look in a run that is won. */
+export interface Win {
+  readonly phaseStyleAt: (at: number) => CSSProperties;
+  readonly failureStyleAt: (at: number) => CSSProperties;
+}
+
+export function widthOfMillis({ x, window }: Scale, millis: number): number {
+  return x(window.from + millis) - x(window.from);
 }

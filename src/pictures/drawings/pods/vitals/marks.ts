@@ -1,5 +1,7 @@
 // Chooses which of a probe's results get a numbered badge or a small mark, so that none covers another.
+import type { Scale } from "../../general/lanes/chart.tsx";
 import type { ProbeRow } from "../lifelines/read-probes.ts";
+import { widthOfMillis } from "./layout.ts";
 
 type Result = ProbeRow["results"][number];
 
@@ -18,8 +20,9 @@ export interface Marks {
 }
 
 /** The failure that reaches the threshold comes first, then the last one of a shorter series, and then the others. */
-export function chooseMarks({ type, results, threshold, periodMillis }: ProbeRow, x: (time: number) => number): Marks {
-  const spacing = x(periodMillis) - x(0);
+export function chooseMarks({ type, results, threshold, periodMillis }: ProbeRow, axis: Scale): Marks {
+  const { x } = axis;
+  const spacing = widthOfMillis(axis, periodMillis);
   const scale = Math.min(1, spacing / MARK_SPACING);
   const placed = new Map<Result, number>();
   const place = (candidates: readonly Result[], radius: number): readonly Result[] =>

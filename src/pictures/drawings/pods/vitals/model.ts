@@ -8,7 +8,9 @@ import type { ProbeRow } from "../lifelines/read-probes.ts";
 export type VitalsOptions = PictureOptions["vitals"];
 
 export interface VitalsPicture {
-  /** How long the run lasted. */
+  /** Where the picture begins, if it leaves out the start of the run. */
+  readonly from?: number;
+  /** Where it ends, which is usually how long the run lasted. */
   readonly length: number;
   /** The name of the Pod, or of its workload. */
   readonly name: string;
@@ -33,7 +35,7 @@ export interface VitalsPicture {
   /** Whether the application fails by closing its port, and not with errors. */
   readonly isPortClosed?: boolean;
   /** Another Pod that gets requests too, with the periods in which it was ready. */
-  readonly spare?: { readonly name: string; readonly ready: readonly Span[] } | undefined;
+  readonly spare?: { readonly name: string | undefined; readonly ready: readonly Span[] } | undefined;
   /** The liveness probe's mechanism, such as `tcpSocket`. Undefined for the usual `httpGet`. */
   readonly mechanism?: string | undefined;
   /** What is left out until the learner has looked it up: the status CrashLoopBackOff, and the probes. */

@@ -5,7 +5,6 @@ import { clamp } from "../../../views/geometry.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label, LINE_PITCH } from "../../general/lanes/parts.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
-import { placeGoals } from "./goals.tsx";
 import type { VitalsPartProps } from "./layout.ts";
 
 const STRIP_HEIGHT = 5;
@@ -14,12 +13,11 @@ const BOLT_REACH = 9;
 /** Its label stands at its middle, or else after the last bolt or goal's label in its way, if there is room. */
 export function Outage(parts: VitalsPartProps): ReactNode {
   const { outage, kills } = parts.data;
-  const scale = useScale();
-  const { x, now, width } = scale;
+  const { x, now, width } = useScale();
   if (outage === undefined || now <= outage.from) return null;
   const { name, from, to } = outage;
   const middle = x((from + to) / 2);
-  const labels = placeGoals(parts, scale).flatMap(({ kind, label }) => (kind === "serve" ? [] : label));
+  const labels = parts.labels.filter(({ kind }) => kind !== "serve");
   const before = labels.filter(({ left }) => left < middle).map(({ right }) => right - BOLT_REACH);
   const after = labels.filter(({ left }) => left >= middle).map(({ left }) => left + BOLT_REACH);
   const start = Math.max(0, ...before, ...kills.filter((at) => at < to).map(x)) + BOLT_REACH;

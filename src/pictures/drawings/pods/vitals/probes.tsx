@@ -5,9 +5,7 @@ import { vitalsText } from "../../../text/vitals.ts";
 import { type Scale, useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label } from "../../general/lanes/parts.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
-import { ProbeBadge } from "../lifelines/probe-lane.tsx";
 import type { ProbeRow } from "../lifelines/read-probes.ts";
-import { placeGoals } from "./goals.tsx";
 import { BAR_HEIGHT, type VitalsPartProps } from "./layout.ts";
 import { chooseMarks, MARK_RADIUS } from "./marks.ts";
 
@@ -17,23 +15,26 @@ const NOTE_LAG_MAX = 16;
 const NOTE_GAP = 8;
 /** With more probes, the times in which one is paused are left blank. */
 const ROOMY_PROBES_MAX = 2;
+/** Of the attempts that a startup probe is allowed, which its results cover. */
+const ATTEMPT_RADIUS = 4;
 const HEART = "m0 7c-13-8-6-18 0-11c6-7 13 3 0 11";
 
 export function Probes(parts: VitalsPartProps): ReactNode {
   const { probes, mechanism, hidden } = parts.data;
-  const { probeY, sky } = parts.layout;
+  const { probeY, sky, isLow } = parts.layout;
   const scale = useScale();
   const { left } = scale;
+  if (isLow) return null;
   // A goal's label shares the row of the reasons.
-  const reasonsEnd = placeGoals(parts, scale).find(({ kind }) => kind === "pass")?.label.left ?? scale.width;
+  const reasonsEnd = parts.labels.find(({ kind }) => kind === "pass")?.left ?? scale.width;
   const isCrowded = probes.length > ROOMY_PROBES_MAX;
   const none = hidden?.probes === true ? vitalsText.unexplained() : timeLanesText.noProbe();
   if (probes.length === 0) return <Label x={left} y={probeY(0)} text={none} align={0} />;
   return probes.map((probe, index) => {
     const name = timeLanesText[probe.type]();
     const title = probe.type === "liveness" && mechanism !== undefined ? `${name} (${mechanism})` : name;
-    const shown = isCrowded ? { ...probe, waits: [] } : probe;
-    const row = { title, y: probeY(index), skyY: sky.y, reasonsEnd: parts.isWon ? 0 : reasonsEnd };
+    const shown = isCrowded ? { ...probe, waits: [], allowance: [] } : probe;
+    const row = { title, y: probeY(index), skyY: sky.y, reasonsEnd: parts.win ? 0 : reasonsEnd };
     return <Probe key={probe.type} probe={shown} {...row} />;
   });
 }
@@ -52,13 +53,23 @@ function Probe({ probe, title, y, skyY, reasonsEnd }: ProbeProps): ReactNode {
   const scale = useScale();
   const { x, now, left, right } = scale;
   const past = { ...probe, results: probe.results.filter(({ at }) => at <= now) };
-  const marks = chooseMarks(past, x);
+  const marks = chooseMarks(past, scale);
   return (
     <>
       <Label x={left} y={y - TITLE_LIFT} text={title} align={0} />
       <path className="lane-axis" d={`M${left} ${y}H${right}`} />
       {probe.waits.map((bar) => (
         <GrowingBar key={bar.from} bar={bar} isBlank y={y - BAR_HEIGHT / 2} height={BAR_HEIGHT} />
+      ))}
+      {probe.allowance.map((at) => (
+        <circle
+          key={at}
+          className="lane-axis"
+          fill="var(--surface)"
+          cx={x(at)}
+          cy={y}
+          r={ATTEMPT_RADIUS * marks.scale}
+        />
       ))}
       {past.results.map(({ since, at, failures }, index) => (
         <g key={index} data-tone={failures > 0 ? "bad" : "good"}>
@@ -76,7 +87,10 @@ function Probe({ probe, title, y, skyY, reasonsEnd }: ProbeProps): ReactNode {
         </g>
       ))}
       {marks.badges.map(({ at, failures }) => (
-        <ProbeBadge key={at} x={x(at)} y={y} failures={failures} />
+        <g key={at} className="lane-badge" transform={`translate(${x(at)} ${y})`}>
+          <circle r={10} fill="var(--bad)" />
+          <text textAnchor="middle">{failures}</text>
+        </g>
       ))}
       {placeReasons(past, { ...scale, width: reasonsEnd }, left + widthOf(title, "bold", "large")).map((note) => (
         <text key={note.x} className="lane-tick" x={note.x} y={y - TITLE_LIFT}>

@@ -17,18 +17,20 @@ const IN_FLIGHT_MILLIS = 100;
 /** A request reaches the Pod that is drawn, another Pod, or none. */
 const RECIPIENTS = ["own", "other", undefined] as const;
 
+interface Frame {
+  readonly goals: readonly Span[];
+  readonly phases: readonly LifelinePhase[];
+  /** The part of the run that is drawn. */
+  readonly window: Span;
+}
+
 /** Returns the customers in order of time. `life` is the Pod that is drawn. */
-export function customersOf(
-  run: SampledRun,
-  life: PodLife,
-  goals: readonly Span[],
-  phases: readonly LifelinePhase[],
-): readonly Customer[] {
+export function customersOf(run: SampledRun, life: PodLife, { goals, phases, window }: Frame): readonly Customer[] {
   const requests = requestsOf(run);
   const customers: Customer[] = [];
-  for (const period of periodsOf(goals, run.length)) {
+  for (const period of periodsOf(goals, window)) {
     let showsFailure = false;
-    for (const slot of divide(period, run.length / SLOTS)) {
+    for (const slot of divide(period, (window.to - window.from) / SLOTS)) {
       const inSlot = requests.filter(({ at }) => slot.from <= at && at < slot.to);
       // One failure misses a goal, so failed requests always count until the period shows one.
       const mustCount = ({ outcome }: SentRequest): boolean => !showsFailure && outcome !== "served";
@@ -47,9 +49,9 @@ export function customersOf(
 }
 
 /** Cuts the run where a goal begins or ends, so that no customer mixes requests from inside and outside a goal. */
-function periodsOf(goals: readonly Span[], length: number): readonly Span[] {
-  const goalEdges = goals.flatMap(({ from, to }) => [from, to]);
-  const edges = [...new Set([0, ...goalEdges, length])].toSorted((a, b) => a - b);
+function periodsOf(goals: readonly Span[], window: Span): readonly Span[] {
+  const goalEdges = goals.flatMap(({ from, to }) => [from, to]).filter((at) => window.from < at && at < window.to);
+  const edges = [...new Set([window.from, ...goalEdges, window.to])].toSorted((a, b) => a - b);
   return edges.map((from, index) => ({ from, to: edges[index + 1] ?? from }));
 }
 
