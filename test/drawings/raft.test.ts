@@ -8,16 +8,18 @@ import { detailsOf } from "../../src/pictures/drawings/control-plane/raft/key-me
 import type { KeyScene } from "../../src/pictures/drawings/control-plane/raft/key-model.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { loadLab } from "../labs/load.ts";
-import { press, run, set } from "./play.ts";
+import { play, press, run, set, specs } from "./play.ts";
+
+const lastScene = ({ pictures }) => pictures[0].frames.at(-1).scene;
 
 test("a write commits on a majority, and one on a cut-off leader is overwritten", () => {
   expect(run("raft", {}, [press("write"), 1000]).values).toMatchObject({ command: "succeeded", copies: 5 });
   const cut = [set("split", true), press("write")];
   expect(run("raft", {}, [...cut, 600]).text).toContain("only 2 of 5");
   expect(run("raft", {}, [...cut, 4000]).text).toContain("cannot be confirmed");
-  const [{ members }] = run("raft", {}, [...cut, 4000, set("split", false), 3000]).pictures[0].frames;
-  expect(members.flatMap(({ log }) => log.map(({ key }) => key))).not.toContain("k3");
-  expect(members.map(({ overwritten }) => overwritten)).toEqual(["k3", "k3", undefined, undefined, undefined]);
+  const { members } = lastScene(run("raft", {}, [...cut, 4000, set("split", false), 3000]));
+  expect(members.flatMap(({ writes }) => writes.map(({ value }) => value))).not.toContain("4");
+  expect(members.map(({ overwritten }) => overwritten)).toEqual(["4", "4", undefined, undefined, undefined]);
   expect(run("raft", {}, [...cut, 4000, set("split", false), 3000]).text).toContain("has overwritten");
   const crash = [press("crash"), 6000];
   expect(run("raft", {}, [...crash, ...crash]).values).toMatchObject({ followed: 3 });
@@ -25,20 +27,25 @@ test("a write commits on a majority, and one on a cut-off leader is overwritten"
 });
 
 test.each([
-  ["copies-for-a-write", {}, "confirmed", { leader: "none", copies: 3 }],
+  ["copies-for-a-write", {}, "confirmed", { leader: "etcd-3", copies: 3 }],
   ["a-slow-follower", {}, "confirmed", { copies: 2 }],
   ["who-wins-the-election", {}, "confirmed", { leader: "none", copies: 2 }],
   ["who-wins-the-election", { finish: true }, "confirmed", { leader: "etcd-2", copies: 3 }],
   ["an-unconfirmed-write", {}, "failed", { copies: 0, term: 3 }],
+  ["an-unconfirmed-write", { moment: "after" }, "failed", { copies: 3, term: 3 }],
+  ["a-site-loses-power", {}, "failed", { leader: "none" }],
+  ["a-site-loses-power", { spread: 3 }, "confirmed", { copies: 2 }],
 ])(
   "in %s with %j, the write ends as %s, and is never confirmed before a quorum has it",
   (id, settings, state, facts) => {
     const { values, pictures } = run(id, settings);
     const { frames } = pictures[0];
     expect(values).toMatchObject(facts);
-    expect(frames.at(-1).write).toEqual({ key: "stock", state });
-    const copiesIn = ({ members }) => members.filter(({ log }) => log.some(({ key }) => key === "stock")).length;
-    expect(frames.filter((frame) => frame.write?.state === "confirmed" && copiesIn(frame) < 2)).toEqual([]);
+    const writeIn = ({ shops }) => shops[0].steps[0];
+    const { value, outcome } = writeIn(lastScene({ pictures }));
+    expect(outcome).toBe(state);
+    const copiesIn = ({ members }) => members.filter(({ writes }) => writes.at(-1)?.value === value).length;
+    expect(frames.filter(({ scene }) => writeIn(scene)?.outcome === "confirmed" && copiesIn(scene) < 2)).toEqual([]);
   },
 );
 
@@ -49,37 +56,63 @@ test("the election ends on the refused vote, before the member that has the writ
   expect(votes[1].arrivesAt).toBeGreaterThan(frames.at(-1).at);
 });
 
-const writeIn = ({ pictures }) => pictures[0].frames[0].write;
-
-test("keys are numbered by the writes alone", () => {
+test("each write lowers the stock, also after an election", () => {
   const actions = [press("write"), 1000, press("crash"), 4000, press("write"), 1000];
-  expect(writeIn(run("raft", {}, actions))).toEqual({ key: "k4", state: "confirmed" });
+  expect(lastScene(run("raft", {}, actions)).shops[0]).toMatchObject({ stock: "3", status: "committed" });
 });
 
 test("a write that a follower forwards to the crashed leader is lost, also after the election", () => {
   for (const millis of [500, 3000]) {
     const snapshot = run("raft", {}, [press("crash"), press("write"), millis]);
-    expect(writeIn(snapshot)).toEqual({ key: "k3", state: "lost", lostBetween: ["etcd-2", "etcd-1"] });
+    expect(snapshot.values["lostTo"]).toBe("etcd-1");
     expect(snapshot.text).toContain("The write is lost");
   }
 });
 
 test.each([
-  ["a leader", [press("write")], ["waiting", "confirmed"]],
-  ["an election", [press("crash"), 1850, press("write")], ["held", "waiting", "confirmed"]],
-])("a write that meets %s is never called lost", (_, actions, expected) => {
+  ["a leader", [press("write")]],
+  ["an election", [press("crash"), 1850, press("write")]],
+])("a write that meets %s is never called lost", (_, actions) => {
   const { answer } = run("raft", {}, actions);
   const steps = [...Array.from({ length: 20 }, () => 2), ...Array.from({ length: 50 }, () => 50)];
-  const states = steps.map((millis) => writeIn(answer({ kind: "pass", millis })).state);
-  expect([...new Set(states)]).toEqual(expected);
+  const states = steps.map((millis) => answer({ kind: "pass", millis }).values);
+  expect([...new Set(states.map(({ lastCall, lostTo }) => `${lastCall} ${lostTo}`))]).toEqual([
+    "waiting none",
+    "confirmed none",
+  ]);
 });
 
 test("the client calls the leader, or a running member while there is none", () => {
-  const callIn = ({ pictures }) => pictures[0].frames[0].call;
-  expect(callIn(run("raft"))).toBeUndefined();
-  expect(callIn(run("raft", {}, [press("write"), 100])).member).toBe("etcd-1");
-  const { pictures } = run("raft", {}, [press("crash"), press("write"), 500]);
-  expect(callIn({ pictures })).toEqual({ member: "etcd-2", sentAt: pictures[0].frames[0].at - 500 });
+  const callAfter = (...actions) => lastScene(run("raft", {}, actions)).shops[0].call;
+  expect(callAfter()).toBeUndefined();
+  expect(callAfter(press("write"), 100).member).toBe("etcd-1");
+  expect(callAfter(press("crash"), press("write"), 500).member).toBe("etcd-2");
+});
+
+test.each([
+  ["the-last-write-wins", {}, ["committed", "lostUpdate"]],
+  ["the-last-write-wins", { reads: "after" }, ["committed", "committed"]],
+  ["write-names-a-revision", {}, ["conflict", "committed"]],
+  ["write-names-a-revision", { retry: true }, ["committed", "committed"]],
+])("in %s with %j, the two clients end as %j", (id, settings, statuses) => {
+  expect(lastScene(run(id, settings)).shops.map(({ status }) => status)).toEqual(statuses);
+});
+
+test("a snapshot has no value before it is saved, and keeps that of its moment", () => {
+  const { frames } = run("every-copy-is-wrong", { saved: "after" }).pictures[0];
+  expect([...new Set(frames.map(({ scene }) => scene.snapshot.value))]).toEqual([undefined, "4"]);
+});
+
+test("without a key or machines, as in a question, the drawing follows the last key that was written", () => {
+  const spec = {
+    ...specs.get("a-slow-follower")!,
+    cluster: { nodes: [], controllers: [], etcd: { members: 3 } },
+    setup: [],
+    run: ["etcdctl put order tea", "sleep 1"],
+    pictures: [{ view: "raft", flightMillis: 100, votes: true }],
+  };
+  const { key, members, shops } = lastScene(play(spec));
+  expect([key, members.map(({ value }) => value), shops]).toEqual(["order", ["tea", "tea", "tea"], []]);
 });
 
 function sceneAfter(id: string, line: string, options = {}) {

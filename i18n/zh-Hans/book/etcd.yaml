@@ -3,26 +3,26 @@ meta.description:
   linted: 7g85ct
   text: etcd 如何存储集群状态，多数派和 Raft 如何保证数据安全，resourceVersion 如何防止更新丢失，以及为什么仍然需要快照。
 (top):
-  source: bj9jhb
-  linted: n9nqc2
+  source: 5769rf
+  linted: 3841ct
   text: |-
     你创建了一个名为 `stock` 的对象，kubectl 输出 `created`。片刻之后，控制平面的一台机器宕机，下一条命令报错 `etcdserver: leader changed`。你的对象也跟着没了吗？
 
-    这要看 **etcd**，也就是 Kubernetes 用来保存状态的键值存储（004-15、004-16）。任何机器都可能出故障，所以 etcd 同时运行在几台机器上。每个**成员**（member）都有一份完整的数据，其中一个是**领导者**（leader），负责把每次写入转发给其他成员。
-
     [[1]]
+
+    它还在，这要归功于 **etcd**，也就是 Kubernetes 用来保存状态的键值存储（004-15、004-16）。任何机器都可能出故障，所以 etcd 同时运行在几台机器上。每个**成员**（member）都有一份完整的数据，其中一个是**领导者**（leader），负责把每次写入转发给其他成员。
 (top)/explorable1.title:
   source: 73mowr
   linted: p8idbl
   text: 一次写入，三份数据
 (top)/explorable1.caption:
-  source: lezoyr
-  linted: ffoqd1
-  text: 领导者没了，写入还在吗？
+  source: 9435w0
+  linted: er8caw
+  text: 客户端把库存 `stock` 写成五把茶壶。领导者没了，这次写入还在吗？
 (top)/explorable1.alt:
-  source: doh2xk
-  linted: eylk23
-  text: 领导者把写入发给两个成员，收到它们的回复后崩溃。
+  source: 5o76g5
+  linted: mcr6bl
+  text: 领导者把写入转发给两个成员，收到回复后崩溃。其中一个成员接任，客户端读到的值没有变。
 (top)/explorable1.controls.crash.label:
   source: vok2qo
   linted: k0pu52
@@ -68,34 +68,70 @@ members-and-quorum:
 
     [[1]]
 members-and-quorum/explorable1.title:
-  source: zonj76
-  linted: osvpp3
-  text: 三个里有两个就够了
+  source: 2rceqd
+  linted: efnbdu
+  text: 写入要等多数派
 members-and-quorum/explorable1.caption:
-  source: x3rdtg
-  linted: ebeb0s
-  text: 通往 `etcd-3` 的链路很慢。对勾表示回复。
+  source: 9tqiec
+  linted: yrdg2p
+  text: 绿点是成员的回复。看看客户端的写入何时得到确认。
 members-and-quorum/explorable1.alt:
-  source: 26ntwu
-  linted: sxb22o
-  text: 发给 etcd-3 的数据还在路上，领导者就确认了写入。
+  source: 4sphl2
+  linted: v723dg
+  text: 发给 etcd-3 的数据还在路上，领导者就确认了写入。两条链路都慢时，客户端要等到其中一个成员回复。
+members-and-quorum/explorable1.controls.slow.label:
+  source: cbxpnm
+  linted: z7l221
+  text: 慢链路通往
+members-and-quorum/explorable1.controls.slow.options.1.label:
+  source: 902eif
+  linted: 6s8fmg
+  text: 两个成员
 members-and-quorum/explorable1.results.0.text:
-  source: fq2es3
-  linted: po6krs
-  text: '**存下 <<copies>> 份，写入就确认了**。`etcd-3` 稍后会跟上。'
+  source: fa2j2y
+  linted: sapqxr
+  text: '**三份中存下两份，写入就确认了**，因为已经构成多数派。`etcd-3` 稍后会跟上。'
+members-and-quorum/explorable1.results.1.text:
+  source: 72vby4
+  linted: w4rqlk
+  text: '**等慢链路走完一个来回才确认**，因为只有领导者自己那一份，构不成多数派。'
 electing-a-new-leader:
-  source: e1p82s
-  linted: 5zkoq8
+  source: sqdp0e
+  linted: 6air0a
   text: |-
     ## 领导者选举：谁来接手？
 
     如果缺席的正是领导者呢？其他成员叫作**跟随者**（follower），平时每秒会收到领导者的十次心跳。跟随者一两秒都没收到心跳，就开始拉票，拿到多数派的选票才能当选。它们等待的时间是随机的，所以很少会同时拉票，把选票分散。
 
-    每次选举都会开始一个带编号的**任期**（term），旧领导者回来时，一看任期号就知道自己已被取代。来看一次选举：先找到领导者，也就是状态里有 `true` 的那个成员，再把它停掉：
+    每次选举都会开始一个带编号的**任期**（term），旧领导者回来时，一看任期号就知道自己已被取代。用 `etcdctl endpoint status -w table` 可以查看领导者和任期。
 
     [[1]]
 
-    `etcd-1` 接替了 `etcd-3`。赶上选举的请求可能只是停顿一下，也可能像开头那样报错 `leader changed`，这时重试即可。
+    赶上选举的请求可能只是停顿一下，也可能像开头那样报错 `leader changed`，这时重试即可。
+electing-a-new-leader/explorable1.title:
+  source: hiuq3f
+  linted: iinfzl
+  text: 心跳一停，跟随者就开始拉票
+electing-a-new-leader/explorable1.caption:
+  source: z5huuz
+  linted: wjswon
+  text: 跟随者外面的圆环是它的计时器，每收到一次心跳就重置。
+electing-a-new-leader/explorable1.alt:
+  source: e65o1s
+  linted: pyccqb
+  text: 领导者崩溃后，跟随者的计时器不断减少。最先到期的那个请求投票，得票后成为下一任期的领导者。旧领导者回来后成为跟随者。
+electing-a-new-leader/explorable1.controls.back.label:
+  source: ug0xbu
+  linted: uhzsbx
+  text: 旧领导者回来
+electing-a-new-leader/explorable1.results.0.text:
+  source: her0ba
+  linted: alw83m
+  text: '**`etcd-1` 回来后成了跟随者**，因为任期 <<term>> 比它自己的新。'
+electing-a-new-leader/explorable1.results.1.text:
+  source: 78jisx
+  linted: yuqc7u
+  text: '**`<<leader>>` 成为任期 <<term>> 的领导者**。它的计时器最先到期，三票得两票就是多数派。'
 how-members-agree-raft:
   source: ldghci
   linted: r9dczp
@@ -112,29 +148,29 @@ how-members-agree-raft:
 
     [[2]]
 how-members-agree-raft/explorable1.title:
-  source: 6vw3i3
-  linted: qghpte
-  text: 谁能赢得选举？
+  source: y934fe
+  linted: gq9n8i
+  text: 日志落后的成员无法当选
 how-members-agree-raft/explorable1.caption:
-  source: mxylgi
-  linted: e6qojn
-  text: 领导者崩溃。圆环是跟随者的计时器。
+  source: o9atsk
+  linted: vabs5b
+  text: 写入期间，`etcd-3` 与领导者断开。随后领导者崩溃。
 how-members-agree-raft/explorable1.alt:
-  source: nrhdvl
-  linted: okcqyt
-  text: etcd-3 错过了写入，随后领导者崩溃。etcd-3 请求投票，遭到 etcd-2 拒绝。
+  source: g560mo
+  linted: loixt4
+  text: etcd-3 错过了写入，随后领导者崩溃。etcd-3 请求投票，遭到 etcd-2 拒绝。之后 etcd-2 当选，把这次写入复制给 etcd-3。
 how-members-agree-raft/explorable1.controls.finish.label:
   source: 2ue42w
   linted: ivc2em
   text: 等到有成员当选
 how-members-agree-raft/explorable1.results.0.text:
-  source: q6qfld
-  linted: n3te2w
-  text: '**`etcd-2` 拒绝投票**（✕）。没有 `stock`，`etcd-3` 就无法当选。'
+  source: 1ovvoc
+  linted: 0h9lfo
+  text: '**`etcd-2` 拒绝投票**（✕），因为 `etcd-3` 的日志缺少那次已确认的写入。'
 how-members-agree-raft/explorable1.results.1.text:
-  source: pc0heu
-  linted: py49fa
-  text: '**`<<leader>>` 当选**，并把 `stock` 复制给 `etcd-3`。条目 T<<term>> 标志着它的任期开始。'
+  source: 2narbw
+  linted: 98qkkw
+  text: '**`<<leader>>` 当选**，并把已确认的写入复制给 `etcd-3`。'
 network-partitions:
   source: vj3v9d
   linted: n4mr1d
@@ -147,24 +183,40 @@ network-partitions:
 
     你看到的是超时。可如果写入已经提交，只是响应丢了，看到的同样是超时。**超时表示结果未知，不表示失败**，所以重新写入之前，先查一下。
 network-partitions/explorable1.title:
-  source: 5003ng
-  linted: huhh7e
-  text: 只有领导者保存的写入
+  source: t3kgz0
+  linted: 6x1j0z
+  text: 同样是超时，结果却有两种
 network-partitions/explorable1.caption:
-  source: 7i6yfk
-  linted: 2aqxta
-  text: 领导者与其他成员断开，稍后重新连上。
+  source: ctycjs
+  linted: jk9jjr
+  text: 领导者被隔离了一段时间。日志里的虚线条目尚未提交。
 network-partitions/explorable1.alt:
-  source: bakf75
-  linted: ilunp7
-  text: 写入超时。其他成员选出新领导者，它的日志覆盖了这次写入。
+  source: k0bogn
+  linted: znnvoq
+  text: 如果领导者在发出写入之前被隔离，这次写入会被新领导者的日志覆盖；如果刚发出就被隔离，新领导者会提交它。两种情况下，客户端都会超时。
+network-partitions/explorable1.controls.moment.label:
+  source: nu7exa
+  linted: z3jbno
+  text: 隔离发生在
+network-partitions/explorable1.controls.moment.options.0.label:
+  source: goc8o1
+  linted: g87cw5
+  text: 发出之前
+network-partitions/explorable1.controls.moment.options.1.label:
+  source: std65d
+  linted: 7w1mju
+  text: 刚发出后
 network-partitions/explorable1.results.0.text:
-  source: 30f1wb
-  linted: vf57a8
-  text: '**`stock` 没有了**。取代它的是 T<<term>>，即 `<<leader>>` 开始任期 <<term>> 时写下的空条目。'
+  source: sywsaf
+  linted: q44gfr
+  text: '**写入超时，而且没有保留下来**。只有旧领导者存过它，但客户端无从得知。'
+network-partitions/explorable1.results.1.text:
+  source: 3q32lx
+  linted: c8vwfh
+  text: '**写入超时，却已经提交**。其他成员都存下了它，丢的只是回复。'
 when-quorum-is-lost:
-  source: mkrdh5
-  linted: bcd2zo
+  source: vod8j5
+  linted: afirqj
   text: |-
     ## 线性一致读：失去多数派之后
 
@@ -172,82 +224,136 @@ when-quorum-is-lost:
 
     [[1]]
 
-    这个成员存的是五把茶壶，但它无从知道另外两个成员是否已经改成了零。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
-
-    这期间，[运行中的 Pod 照常提供服务](./components.mdx#what-keeps-working)，数据也没有丢。重新启动那两个成员，etcd 就会自行恢复：
+    这个成员无从知道另外两个是否已经改了数量。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
 
     [[2]]
+
+    失去多数派期间，[运行中的 Pod 照常提供服务](./components.mdx#what-keeps-working)，数据也没有丢。重新启动那两个成员，etcd 就会自行恢复：
+
+    [[3]]
+when-quorum-is-lost/explorable1.title:
+  source: 0izbb8
+  linted: trlojp
+  text: 落单成员的数据可能已经过时
+when-quorum-is-lost/explorable1.caption:
+  source: k4fxoj
+  linted: qb2zlw
+  text: '`etcd-1` 被隔离。客户端向其他成员写入 0，再从 `etcd-1` 读取。'
+when-quorum-is-lost/explorable1.alt:
+  source: 5pvjsd
+  linted: xexrug
+  text: 多数派存的是 0，etcd-1 存的还是 5。对 etcd-1 做线性一致读会超时，串行读则返回过时的 5。
+when-quorum-is-lost/explorable1.controls.consistency.label:
+  source: pcyo37
+  linted: iv5012
+  text: 读取方式
+when-quorum-is-lost/explorable1.controls.consistency.options.0.label:
+  source: cknbwq
+  linted: nqdn2i
+  text: 线性一致读
+when-quorum-is-lost/explorable1.controls.consistency.options.1.label:
+  source: 81sd8b
+  linted: jsget1
+  text: 串行读
+when-quorum-is-lost/explorable1.results.0.text:
+  source: qt4ctx
+  linted: j5o6b7
+  text: '**读取超时**。`etcd-1` 无法向多数派核实自己的数据，所以不给出结果。'
+when-quorum-is-lost/explorable1.results.1.text:
+  source: vczlmu
+  linted: ahbjuk
+  text: '**读到五把茶壶，实际上一把也没有了**。这次读取没有向多数派核实。'
 lost-updates:
-  source: dpcv9j
-  linted: urp4r0
+  source: mxlgcs
+  linted: vexetf
   text: |-
     ## 更新丢失：两个客户端同时写
 
-    即使是线性一致读，只要再有一次写入，读到的值也就过时了。假设到货十把茶壶，脚本先读出数量，准备加上十。它还没写回去，就有人把原来的五把全拿走了：
+    即使是线性一致读，只要再有一次写入，读到的值也就过时了。假设 Ann 先读出数量，准备加上一把。她还没写回去，Bob 就把五把全拿走了：
 
     [[1]]
 
-    货架上只有十把，etcd 里却是十五把。两次写入都成功了，结果以最后一次为准。这就是**更新丢失**（lost update）。
+    两次写入都成功了，用 `kubectl patch` 也是如此，结果以最后一次为准。这就是**更新丢失**（lost update）。
 
     [[2]]
+lost-updates/explorable1.title:
+  source: rut2y4
+  linted: gucx2m
+  text: 两个客户端都写，后写的说了算
+lost-updates/explorable1.caption:
+  source: fa9q4c
+  linted: 7wftqt
+  text: Ann 添一把茶壶，Bob 拿走全部五把。货架上是各自最近看到的数量。
+lost-updates/explorable1.alt:
+  source: ynpas3
+  linted: deeh3c
+  text: Ann 读到 5，Bob 写入 0，Ann 再写入 6，抹掉了 Bob 的写入。如果 Ann 在 Bob 写入之后才读取，她写入的就是正确的 1。
+lost-updates/explorable1.controls.reads.label:
+  source: m0qxx8
+  linted: qh7nd8
+  text: Ann 读取时
+lost-updates/explorable1.controls.reads.options.0.label:
+  source: 2rh3gj
+  linted: e951xc
+  text: Bob 还没写
+lost-updates/explorable1.controls.reads.options.1.label:
+  source: kkk82i
+  linted: juv88t
+  text: Bob 已写完
+lost-updates/explorable1.results.0.text:
+  source: 6xt0xt
+  linted: i36esu
+  text: '**只剩一把茶壶，etcd 里却是 <<stored>>**。Ann 的写入抹掉了 Bob 的。'
+lost-updates/explorable1.results.1.text:
+  source: 88oau9
+  linted: 9l6s72
+  text: '**etcd 里是 <<stored>>，数量正确**，但这只是因为 Ann 读写之间恰好没有别的写入。'
 concurrent-writes-and-resourceversion:
-  source: 54s96d
-  linted: p53equ
+  source: 1u4q1f
+  linted: i0zpwu
   text: |-
     ## resourceVersion：拒绝过时的写入
 
-    脚本怎样才能发现数据变了？每个对象都有版本。etcd 用同一个计数器给所有写入编号，称为**修订号**（revision）。对象的 `resourceVersion` 就是它最近一次修改的修订号，`etcdctl` 称之为 `ModRevision`（004-19）。
+    Ann 怎样才能发现数据变了？每个对象都有版本。etcd 用同一个计数器给所有写入编号，称为**修订号**（revision）。对象的 `resourceVersion` 就是它最近一次修改的修订号，`etcdctl` 称之为 `ModRevision`（004-19）。
 
     写入时带上这个字段，意思就是“我读取之后没人改过才写入”（004-17）：
 
     [[1]]
 
-    用 `kubectl get -o yaml` 导出的文件就带有这个字段。先导出一份，等别人更正了数量，再把文件写回去：
+    用 `kubectl get -o yaml` 导出的文件就带有这个字段。先导出一份，等别人改了数量，再把文件写回去：
 
     [[2]]
 
-    这个 **409 Conflict** 保住了别人的更正（004-20）。这时重新读取，再改一遍即可（004-21）。从文件里删掉 `resourceVersion` 也能让报错消失，但更新又会丢失。整个过程中谁都不必给对象加锁，所以这叫作**乐观并发控制**（optimistic concurrency）（004-18）。
+    这个 **409 Conflict** 保住了别人的修改（004-20）。这时重新读取，再改一遍即可（004-21）。从文件里删掉 `resourceVersion` 也能让报错消失，但更新又会丢失。整个过程中谁都不必给对象加锁，所以这叫作**乐观并发控制**（optimistic concurrency）（004-18）。
 
     [[3]]
-concurrent-writes-and-resourceversion/figure1.caption:
-  source: 2xpoql
-  linted: ar2954
-  text: 你的写入所带的版本已经过时。
-concurrent-writes-and-resourceversion/figure1.alt:
-  source: gpb9xe
-  linted: ppa5tt
-  text: 你读到版本 245，另一次写入把它变成 248，你的写入遭到拒绝。
-concurrent-writes-and-resourceversion/figure1.lanes.0:
-  source: mxilqw
-  linted: 0i56jm
-  text: 你
-concurrent-writes-and-resourceversion/figure1.lanes.1:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-concurrent-writes-and-resourceversion/figure1.lanes.2:
-  source: lke4mc
-  linted: 42bfel
-  text: 同事
-concurrent-writes-and-resourceversion/figure1.messages.0.label:
-  source: 7b0fp4
-  linted: orqc23
-  text: 读到版本 245
-concurrent-writes-and-resourceversion/figure1.messages.1.label:
-  source: yrzpxs
-  linted: 63a406
-  text: 写入版本 248
-concurrent-writes-and-resourceversion/figure1.messages.2.label:
-  source: 18g2ap
-  linted: 7ego7s
-  text: 仍是 245 才写入
-concurrent-writes-and-resourceversion/figure1.messages.3.label:
-  source: wx5if1
-  linted: myv7yk
-  text: 409 Conflict
+concurrent-writes-and-resourceversion/explorable1.title:
+  source: qrbv3d
+  linted: 94ek1f
+  text: 写入时带上修订号
+concurrent-writes-and-resourceversion/explorable1.caption:
+  source: esdbf4
+  linted: g30ru8
+  text: 先后顺序不变，但这次 Ann 要求修订号仍是她读到的那个才写入。
+concurrent-writes-and-resourceversion/explorable1.alt:
+  source: nygusg
+  linted: w66szp
+  text: Bob 的写入增大了修订号，所以 Ann 的写入遭到拒绝。她重新读取，再写入正确的值。
+concurrent-writes-and-resourceversion/explorable1.controls.retry.label:
+  source: k8lbzn
+  linted: bnsy0o
+  text: Ann 随后重试
+concurrent-writes-and-resourceversion/explorable1.results.0.text:
+  source: 9bchqt
+  linted: txxx9h
+  text: '**Ann 的写入遭到拒绝，Bob 的保住了**。她读到的修订号已经过时。'
+concurrent-writes-and-resourceversion/explorable1.results.1.text:
+  source: ttgr22
+  linted: ls82vf
+  text: '**重试成功，数量也对了**，因为 Ann 先读到了 Bob 写入的值。'
 members-and-sites:
-  source: rqvr6h
-  linted: ziqsn6
+  source: 395m5o
+  linted: dljh4u
   text: |-
     ## 成员与站点：要几个，放在哪？
 
@@ -261,6 +367,40 @@ members-and-sites:
     | 5 | 3 | 2 |
 
     成员放在哪里同样重要。一次停电会让整个站点宕机，这时别处的成员必须仍能构成多数派。两个站点是不够的：失去成员较多的那个，就失去了多数派；两边一样多时，失去哪个都不行。
+
+    [[1]]
+members-and-sites/explorable1.title:
+  source: hl2qbz
+  linted: 3i91p3
+  text: 失去任何一个站点，多数派都得还在
+members-and-sites/explorable1.caption:
+  source: a55dj0
+  linted: 6ac2yt
+  text: 站点 `east` 停电，随后客户端写入。
+members-and-sites/explorable1.alt:
+  source: ku2qii
+  linted: ryj48i
+  text: 三个成员中有两个在 east 时，只剩下一个，写入超时。三个站点各放一个成员时，还剩两个，写入得到确认。
+members-and-sites/explorable1.controls.spread.label:
+  source: xbym3u
+  linted: ni3k48
+  text: 成员分布在
+members-and-sites/explorable1.controls.spread.options.0.label:
+  source: j2g6kw
+  linted: raxue5
+  text: 两个站点
+members-and-sites/explorable1.controls.spread.options.1.label:
+  source: ikm8rl
+  linted: 8b59hb
+  text: 三个站点
+members-and-sites/explorable1.results.0.text:
+  source: uup17w
+  linted: 0omifb
+  text: '**写入超时**，因为多数派集中在一个站点。'
+members-and-sites/explorable1.results.1.text:
+  source: cg9o8u
+  linted: mzn982
+  text: '**写入得到确认**，因为另外两个站点的成员仍能构成多数派。'
 replace-a-member:
   source: 0pvpb2
   linted: h8ru5g
@@ -279,8 +419,8 @@ replace-a-member:
 
     :::
 snapshot-and-restore:
-  source: p3io0n
-  linted: d0o0sr
+  source: 6m8bm4
+  linted: gxz6et
   text: |-
     ## 快照：每一份数据都错了怎么办
 
@@ -288,57 +428,53 @@ snapshot-and-restore:
 
     [[1]]
 
+    保存一份快照，再删除这个 ConfigMap：
+
+    [[2]]
+
     文件里有你的 Secret，所以要妥善保管，并放到另一台机器上。卷需要另行备份。
 
     运行中的 etcd 无法加载快照，要用 `etcdutl` 把它还原成新的**数据目录**（data directory），成员再从这个目录启动：
 
-    [[2]]
+    [[3]]
 
     [完整恢复](./disaster-recovery.mdx#restore)时，**要先停掉所有 API 服务器和所有成员**。在每个成员上恢复同一份快照，并用参数列出所有成员，之后才能重新启动它们。
 
     `stock` 回来了，但快照之后的其他变更也会全部撤销。所以，只要被删对象的清单还在，就优先重新提交清单。
 
-    [[3]]
-snapshot-and-restore/figure1.caption:
-  source: at9161
-  linted: 1oxed2
-  text: 从快照恢复，整个集群都会回到过去。
-snapshot-and-restore/figure1.alt:
-  source: ml9g8m
-  linted: 4kxg0j
-  text: 从保存快照到恢复之间的所有变更都会丢失。
-snapshot-and-restore/figure1.unit:
-  source: b6oibh
-  linted: sq6hy9
-  text: 小时
-snapshot-and-restore/figure1.rows.0.label:
-  source: 0sh13a
-  linted: gyf6bz
-  text: 变更
-snapshot-and-restore/figure1.rows.0.spans.0.label:
-  source: lpeb6h
-  linted: j1wdmw
-  text: 保留
-snapshot-and-restore/figure1.rows.0.spans.1.label:
-  source: wg1ddq
-  linted: nw80z5
-  text: 丢失
-snapshot-and-restore/figure1.rows.1.label:
-  source: oq6inc
-  linted: 9p6eng
-  text: 事件
-snapshot-and-restore/figure1.rows.1.marks.0.step:
-  source: r1d6hr
-  linted: na6hmf
-  text: 你保存了快照。
-snapshot-and-restore/figure1.rows.1.marks.1.step:
-  source: 2x4azh
-  linted: cmq7pi
-  text: ConfigMap 被删除。
-snapshot-and-restore/figure1.rows.1.marks.2.step:
-  source: 3p5shh
-  linted: vyskx5
-  text: 你从快照恢复。
+    [[4]]
+snapshot-and-restore/explorable1.title:
+  source: 9f6pdf
+  linted: bqg3in
+  text: Raft 连错误也照样复制，所以要留快照
+snapshot-and-restore/explorable1.caption:
+  source: sn0hlw
+  linted: t9canu
+  text: 保存快照，卖出一把茶壶，再误把库存改成 0。
+snapshot-and-restore/explorable1.alt:
+  source: 9logxt
+  linted: u1l8l1
+  text: 三个成员最终存的都是错误的值。只有快照里还有早先的值，但除非是卖出之后保存的，否则不含这笔销售。
+snapshot-and-restore/explorable1.controls.saved.label:
+  source: u24419
+  linted: cujk4t
+  text: 快照保存于
+snapshot-and-restore/explorable1.controls.saved.options.0.label:
+  source: j11eac
+  linted: l9296j
+  text: 卖出之前
+snapshot-and-restore/explorable1.controls.saved.options.1.label:
+  source: rbznmm
+  linted: f5ywgy
+  text: 卖出之后
+snapshot-and-restore/explorable1.results.0.text:
+  source: 327pxn
+  linted: dsq0hj
+  text: '**每个成员都存下了错误的值**。从快照恢复能撤销它，但那笔销售也会一并撤销。'
+snapshot-and-restore/explorable1.results.1.text:
+  source: zv7nfm
+  linted: ds7yoa
+  text: '**每个成员都存下了错误的值**，好在快照里的数量是对的。快照要经常保存。'
 in-production:
   source: ycv85d
   linted: g0zdfb
@@ -359,9 +495,9 @@ in-production/explorable1.title:
   linted: mxa7gu
   text: etcd 能承受多少故障？
 in-production/explorable1.caption:
-  source: esd2vc
-  linted: kqetba
-  text: 点击成员让它崩溃。客户端还能收到 OK 吗？
+  source: zffg95
+  linted: 02jnoq
+  text: 点击成员让它崩溃。客户端的写入还能得到确认吗？
 in-production/explorable1.alt:
   source: ns5t20
   linted: tsnw4y
@@ -371,17 +507,17 @@ in-production/explorable1.controls.split.label:
   linted: li6x0a
   text: 隔离 etcd-1 和 etcd-2
 in-production/explorable1.buttons.write.label:
-  source: 1leo83
-  linted: 82yeh3
-  text: 写入一个键
+  source: knl5ng
+  linted: xuomnu
+  text: 发起写入
 in-production/explorable1.buttons.crash.label:
   source: xyw1y3
   linted: qsh2ry
   text: 让领导者崩溃
 in-production/explorable1.clicks.Client.0.label:
-  source: 1leo83
-  linted: 82yeh3
-  text: 写入一个键
+  source: knl5ng
+  linted: xuomnu
+  text: 发起写入
 in-production/explorable1.clicks.Member.0.label:
   source: hkhfot
   linted: wfsol2

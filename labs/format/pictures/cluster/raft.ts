@@ -1,7 +1,7 @@
 import { byName, choice, flag, integer, list, name, text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
-const PARTS = ["quorum", "timers", "revisions", "logs", "unlisted"] as const;
+const PARTS = ["quorum", "timers", "revisions", "logs", "unlisted", "terms", "copies", "votes"] as const;
 const GOALS = [
   "new-leader",
   "lagging-voter",
@@ -54,7 +54,7 @@ export const raftFormat: PictureFormat<RaftOptions> = {
     without: list("The members or sites whose loss must leave a quorum.", name("One of them.")),
     flightMillis: integer("In a figure, how long a message takes.", 1, 10_000),
     votes: flag("In a figure, counts the votes."),
-    client: flag("In a figure, draws the client."),
-    plain: flag("In a figure, draws only who has the write, without logs, terms or timers."),
+    client: flag("In a figure without a `key`, draws the client."),
+    plain: flag("In a figure without `show`, draws only who has the write, without logs, terms or timers."),
   },
 };

@@ -19,7 +19,7 @@ function toneOf({ state, role, leader }: ShownMember): string {
   return role === "learner" || (role === "follower" && leader !== undefined) ? "good" : "wait";
 }
 
-export function styleAt({ x, y }: Point): CSSProperties {
+function styleAt({ x, y }: Point): CSSProperties {
   return { left: `${x.toFixed(1)}%`, top: `${y.toFixed(1)}%` };
 }
 
@@ -128,20 +128,10 @@ interface PartProps {
   readonly live: Pick<LiveControls, "act"> | undefined;
 }
 
-/** The ring around a member is its election timer. A `note` takes the place of its term. */
-export function Member({
-  member,
-  at,
-  live,
-  color,
-  note,
-}: PartProps & {
-  readonly member: ShownMember;
-  readonly color?: string | undefined;
-  readonly note?: ReactNode;
-}): ReactNode {
+/** The ring around a member is its election timer. */
+function Member({ member, at, live }: PartProps & { readonly member: ShownMember }): ReactNode {
   const { name, address, state, term, timer } = member;
-  const shared = { className: "raft-member", "data-tone": toneOf(member), "data-color": color, style: styleAt(at) };
+  const shared = { className: "raft-member", "data-tone": toneOf(member), style: styleAt(at) };
   const content = (
     <>
       {timer === undefined ? null : (
@@ -161,7 +151,7 @@ export function Member({
         </svg>
       )}
       <strong>{name}</strong> <span className="raft-role">{roleOf(member)}</span>{" "}
-      {note ?? <span>{etcdViewText.term({ term })}</span>}
+      <span>{etcdViewText.term({ term })}</span>
     </>
   );
   if (live === undefined) return <div {...shared}>{content}</div>;

@@ -1,22 +1,24 @@
 // Summarizes the end of a figure about etcd as named values. The figure's captions and commands refer to them, as in
 // "<<leader>> leads in term <<term>>" in docs/book/etcd.mdx.
-import { majorityOf, type RaftMemberView, type RaftView, viewFacts } from "@workbook/engine";
+import { majorityOf, outcomeOf, type RaftMemberView, type RaftView, viewFacts, type World } from "@workbook/engine";
 import type { Values } from "../../../../runtime/protocol/explorable.ts";
 import type { RecordedRun } from "../../contract.ts";
-import { endpointOf } from "./endpoints.ts";
-import { keyOf, writeOf } from "./write.ts";
 
-/** A log entry that writes a key. Its `does` describes it, as in `put k1`. */
+/** A log entry that writes a key. Its `does` describes it, as in `put stock`. */
 type Put = RaftMemberView["log"][number];
 
-export function raftFacts(run: RecordedRun): Values {
+/** A client's request reaches its member within this time. */
+const ARRIVAL_MILLIS = 50;
+
+export function raftFacts(run: RecordedRun, key: string): Values {
   const { members, links } = viewFacts.etcd(run.execution.world);
   const running = members.filter(({ state }) => state === "running");
   // In a partition, an old leader may not yet know that it has been replaced, so the highest term decides.
   const [leader] = running.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term);
   const countReachableFrom = (member: RaftMemberView): number =>
     running.filter((other) => other === member || !isCut(links, member.name, other.name)).length;
-  const memberToCall = leader ?? running[0];
+  const logs = logFacts(run, members, leader);
+  const { calls } = viewFacts.etcdKey(run.execution.world, key);
   return {
     leader: leader?.name ?? "none",
     term: leader?.term ?? 0,
@@ -26,10 +28,12 @@ export function raftFacts(run: RecordedRun): Values {
     // The most that any member reaches.
     connected: Math.max(0, ...running.map(countReachableFrom)),
     candidates: running.filter(({ role }) => role === "candidate" || role === "pre-candidate").length,
-    ...logFacts(run, members, leader),
-    ...writeFacts(run, members),
-    // Where the figure's next `etcdctl` command goes.
-    endpoint: endpointOf(memberToCall === undefined ? 0 : members.indexOf(memberToCall)),
+    ...logs,
+    lostTo: (logs.copies === 0 && findUnreachedLeader(run)) || "none",
+    // The member that the figure's next `etcdctl` command calls.
+    memberToCall: (leader ?? running[0] ?? members[0])?.name,
+    // The outcome of the clients' latest read or write, such as `confirmed`.
+    lastCall: calls.at(-1)?.outcome ?? "none",
   };
 }
 
@@ -39,7 +43,11 @@ function isCut(links: RaftView["links"], one: string, other: string): boolean {
 }
 
 /** Compares the members' logs with those before the latest click in the figure. */
-function logFacts(run: RecordedRun, members: readonly RaftMemberView[], leader: RaftMemberView | undefined): Values {
+function logFacts(
+  run: RecordedRun,
+  members: readonly RaftMemberView[],
+  leader: RaftMemberView | undefined,
+): Values & { readonly copies: number } {
   const putsBefore = listPuts(viewFacts.etcd(run.figure?.beforeAction ?? run.start).members);
   const putsNow = listPuts(members);
   const newPut = putsNow.findLast((put) => !includesPut(putsBefore, put));
@@ -56,15 +64,27 @@ function logFacts(run: RecordedRun, members: readonly RaftMemberView[], leader: 
   };
 }
 
-/** Names the leader that the latest write failed to reach, and the key for the next write: k1, k2 and so on. */
-function writeFacts({ execution }: RecordedRun, members: readonly RaftMemberView[]): Values {
-  const write = writeOf(execution, execution.world);
-  // A follower forwards a write to its leader. `lostBetween` names the two if it never arrived.
-  const [_follower, unreachedLeader = "none"] = write?.lostBetween ?? [];
-  const lastLoggedKey = keyOf(listPuts(members).at(-1)?.does);
-  const lastKey = write?.key ?? lastLoggedKey ?? "";
-  const lastKeyNumber = Number(/\d+$/.exec(lastKey)?.[0] ?? 0);
-  return { lostTo: unreachedLeader, nextKey: `k${lastKeyNumber + 1}` };
+/**
+ * For a write that is in no log. A follower forwards it only once, to the leader that it knows then. If that one is
+ * gone, the write is lost, although its client is still waiting.
+ */
+function findUnreachedLeader({ execution: { commands, world }, figure }: RecordedRun): string | undefined {
+  const put = commands.at(-1);
+  // Commands are numbered as they start, and the engine counts them in `visitors`.
+  if (put === undefined || figure === undefined || put.number <= figure.beforeAction.visitors) return undefined;
+  const { flights, now } = viewFacts.etcd(world);
+  const receiver = viewFacts.etcd(figure.beforeAction).members.find(({ name }) => put.line.includes(`=${name}:`));
+  const isWaiting = outcomeOf(world, put.number).exitCode === undefined && now - put.startedAt >= ARRIVAL_MILLIS;
+  const isBeingPassedOn = flights.some(({ from, kind }) => from === receiver?.name && kind === "entries");
+  return isWaiting && !isBeingPassedOn && receiver?.leader !== receiver?.name ? receiver?.leader : undefined;
+}
+
+/** The key of the latest write, other than Kubernetes' own under /registry/. */
+export function findLastKey(world: World): string | undefined {
+  const puts = listPuts(viewFacts.etcd(world).members).toSorted((a, b) => a.index - b.index);
+  return puts
+    .flatMap(({ does }) => /^put (?!\/registry\/)(\S+)/.exec(typeof does === "string" ? does : "")?.[1] ?? [])
+    .at(-1);
 }
 
 function listPuts(members: readonly RaftMemberView[]): readonly Put[] {
@@ -72,5 +92,6 @@ function listPuts(members: readonly RaftMemberView[]): readonly Put[] {
 }
 
 function includesPut(entries: RaftMemberView["log"], put: Put): boolean {
-  return entries.some(({ does }) => does === put.does);
+  // In Raft, an index and a term identify an entry.
+  return entries.some(({ index, term }) => index === put.index && term === put.term);
 }

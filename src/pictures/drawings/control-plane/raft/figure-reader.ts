@@ -1,36 +1,66 @@
-// Reads a chapter's figure about etcd as an animation: a frame for each change in the members' roles or logs, and
-// every message that they exchange.
-import { advance, type RaftMemberView, viewFacts, type World } from "@workbook/engine";
+// Reads a figure about etcd as an animation: a level's scene for each change in the cluster, and every message that the
+// members exchange.
+import { advance, outcomeOf, viewFacts, type World } from "@workbook/engine";
 import { type Execution, keyframesOf } from "@workbook/labs";
-import type { PictureResult, RecordedRun } from "../../contract.ts";
-import { raftFacts } from "./facts.ts";
-import type { RaftFrame, RaftMember, RaftMessage, RaftPicture } from "./model.ts";
-import { callOf, keyOf, writeOf } from "./write.ts";
+import type { PictureResult, Run } from "../../contract.ts";
+import { findLastKey, raftFacts } from "./facts.ts";
+import { withSteps } from "./figure-steps.ts";
+import type { DrawnMember, KeyScene, RaftOptions } from "./key-model.ts";
+import { readKeyScene } from "./key-reader.ts";
+import { latestValue } from "./key-shops.ts";
+import type { RaftFrame, RaftMessage, RaftPicture } from "./model.ts";
 
 const SAMPLE_MILLIS = 25;
 
-export function readFigure(run: RecordedRun): PictureResult<RaftPicture> {
+export function readFigure(run: Run, options: RaftOptions): PictureResult<RaftPicture> {
   const { execution, figure } = run;
+  const key = options.key ?? findLastKey(execution.world) ?? "";
+  const hasClient = options.client ?? options.key !== undefined;
+  const show = partsOf(options);
+  const read = (world: World): PictureResult<KeyScene> =>
+    readKeyScene({ ...run, world, moment: "live" }, key, { ...options, show });
   // A figure with a speed keeps running, and is read again and again, so it needs only the present.
   const keepsRunning = figure?.spec.speed !== undefined;
   const worlds = keepsRunning ? [execution.world] : sampleWorlds(execution);
-  const frames: RaftFrame[] = [];
-  const messages = new Map<number, RaftMessage>();
+  const addSteps = keepsRunning ? undefined : withSteps(run, key);
+  const snapshotAt = followSnapshot(execution, worlds, key);
+  const samples = worlds.map((world): RaftFrame => {
+    const { data } = read(world);
+    const shops = hasClient ? (addSteps?.(data.shops, world) ?? data.shops) : [];
+    return { at: world.simulation.now, scene: { ...data, shops, snapshot: snapshotAt(world) } };
+  });
   // The state before the latest click is not drawn. It only reveals which log entries have been overwritten since.
-  let previous = frameOf(execution, figure?.beforeAction ?? run.start, undefined);
-  for (const world of worlds) {
-    const frame = frameOf(execution, world, previous);
-    const isFirst = frames.length === 0;
-    const isLast = world === worlds.at(-1);
-    if (isFirst || isLast || fingerprintOf(frame) !== fingerprintOf(previous)) frames.push(frame);
-    previous = frame;
+  const { data: before } = read(figure?.beforeAction ?? run.start);
+  const snapshotValue = snapshotAt(execution.world)?.value ?? "none";
+  return {
+    data: { frames: framesOf(samples, before), flights: messagesIn(samples) },
+    facts: { ...read(execution.world).facts, ...raftFacts(run, key), snapshotValue },
+  };
+}
 
-    // `flights` are the messages under way, and `order` identifies each. Those in the first frame were sent earlier.
-    const sentAt = isFirst ? undefined : frame.at;
-    for (const message of viewFacts.etcd(world).flights)
-      if (!messages.has(message.order)) messages.set(message.order, { ...message, sentAt });
-  }
-  return { data: { frames, flights: [...messages.values()] }, facts: raftFacts(run) };
+function partsOf({ show, plain, votes }: RaftOptions): KeyScene["show"] {
+  const parts: KeyScene["show"] = show ?? (plain === true ? [] : ["timers", "terms", "logs"]);
+  return votes === true ? [...parts, "votes"] : parts;
+}
+
+/** Keeps the first and the last sample, and those in which something has changed. */
+function framesOf(samples: readonly RaftFrame[], before: KeyScene): readonly RaftFrame[] {
+  let { members } = before;
+  const frames = samples.map(({ at, scene }) => {
+    members = scene.members.map((member, index) => memberOf(member, members[index], scene.show));
+    return { at, scene: { ...scene, members, flights: [] } };
+  });
+  const fingerprints = frames.map(fingerprintOf);
+  return frames.filter((_, index) => index === frames.length - 1 || fingerprints[index] !== fingerprints[index - 1]);
+}
+
+/** `order` identifies a message. Those in the first sample were sent earlier. */
+function messagesIn(samples: readonly RaftFrame[]): readonly RaftMessage[] {
+  const messages = new Map<number, RaftMessage>();
+  for (const [index, { at, scene }] of samples.entries())
+    for (const message of scene.flights.filter(({ order }) => !messages.has(order)))
+      messages.set(message.order, { ...message, sentAt: index === 0 ? undefined : at });
+  return [...messages.values()];
 }
 
 /** A run records only a few worlds. This simulates those between them, so that brief messages and roles are seen. */
@@ -47,44 +77,41 @@ function sampleWorlds(execution: Execution): readonly World[] {
 }
 
 /** A text that is equal for two frames between which nothing has happened, except that election timers have run down. */
-function fingerprintOf({ at, members, cuts, write }: RaftFrame): string {
-  const states = members.map(({ timer, ...member }) => ({
-    member,
-    timerExpiresAt: timer && at + timer.left,
-    hasMissedHeartbeat: timer?.hasMissed,
-  }));
-  return JSON.stringify([states, cuts, write]);
+function fingerprintOf({ at, scene }: RaftFrame): string {
+  const members = scene.members.map(({ timer, ...member }) => [member, timer && [at + timer.left, timer.hasMissed]]);
+  return JSON.stringify({ ...scene, members });
 }
 
-function frameOf(execution: Execution, world: World, previous: RaftFrame | undefined): RaftFrame {
-  const { members, links, now } = viewFacts.etcd(world);
-  const hiddenUpTo = indexOfLastKubernetesWrite(members);
+function memberOf(member: DrawnMember, previous: DrawnMember | undefined, show: KeyScene["show"]): DrawnMember {
+  const { writes = [] } = member;
+  const dropped = previous?.writes?.find(
+    (old) => !old.isCommitted && !writes.some(({ index, value }) => index === old.index && value === old.value),
+  );
+  const pending = writes.findLast(({ isCommitted }) => !isCommitted);
   return {
-    at: now,
-    members: members.map((member, index) => memberOf(member, hiddenUpTo, previous?.members[index])),
-    // The pairs of members that cannot reach each other. `cutBy` lists the faults on a link.
-    cuts: links.filter(({ cutBy }) => cutBy.length > 0).map(({ between }) => between),
-    // What has become of the client's latest write, and which member it was sent to.
-    write: writeOf(execution, world),
-    call: callOf(execution, world),
+    ...member,
+    // Without its log or revision in the picture, a member shows a write as soon as it has it.
+    value: show.includes("logs") || show.includes("revisions") ? member.value : (pending?.value ?? member.value),
+    timer: show.includes("timers") ? member.timer : undefined,
+    // Once a leader has overwritten an entry, all later frames keep showing it.
+    overwritten: dropped?.value ?? previous?.overwritten,
   };
 }
 
-/** The logs begin with Kubernetes' own objects, under /registry/, which the figure leaves out. */
-function indexOfLastKubernetesWrite(members: readonly RaftMemberView[]): number {
-  // An entry's `does` describes it, as in `put KEY`.
-  const writes = members.flatMap(({ log }) => log).filter((entry) => keyOf(entry.does)?.startsWith("/registry/"));
-  return Math.max(0, ...writes.map(({ index }) => index));
-}
-
-function memberOf(member: RaftMemberView, hiddenUpTo: number, previous: RaftMember | undefined): RaftMember {
-  const { name, address, state, role, term, leader, timer, voters } = member;
-  const log = member.log
-    .filter(({ index }) => index > hiddenUpTo)
-    .map((entry) => ({ index: entry.index, term: entry.term, key: keyOf(entry.does), isCommitted: entry.isCommitted }));
-  // In Raft, another term at the same index means another entry.
-  const replaced = previous?.log.find((old) => log.some((now) => now.index === old.index && now.term !== old.term));
-  // Once a leader has overwritten an entry, all later frames keep naming its key.
-  const overwritten = replaced?.key ?? previous?.overwritten;
-  return { name, address, state, role, term, leader, timer, voters, log, overwritten };
+/** If the run saves a snapshot, that has the value which the key had when the command ended. */
+function followSnapshot(
+  { commands }: Execution,
+  worlds: readonly World[],
+  key: string,
+): (world: World) => KeyScene["snapshot"] {
+  const [save] = commands.flatMap(({ line, number }) => {
+    const file = /\bsnapshot save (\S+)/.exec(line)?.[1];
+    return file === undefined ? [] : { file, number };
+  });
+  if (save === undefined) return () => undefined;
+  const isSaved = (world: World): boolean =>
+    save.number <= world.visitors && outcomeOf(world, save.number).exitCode === 0;
+  const saved = worlds.find(isSaved);
+  const value = saved && latestValue(viewFacts.etcdKey(saved, key));
+  return (world) => ({ file: save.file, value: isSaved(world) ? value : undefined });
 }

@@ -1,10 +1,11 @@
-// The counts that must reach the quorum.
+// What is below the members: the counts that must reach the quorum, or a snapshot.
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
-import type { Box } from "../../../views/geometry.ts";
+import { type Box, centerOf } from "../../../views/geometry.ts";
 import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
+import { Teapot } from "./key-figures.tsx";
 import { columnOf, goalAt } from "./key-layout.ts";
 import type { KeyScene, VoterLoss } from "./key-model.ts";
 
@@ -15,34 +16,118 @@ interface Props {
 
 const MARK_SPACING = 24;
 
+interface Tally {
+  readonly text: string;
+  readonly count: number;
+  readonly ink: string;
+  /** Below the marks. */
+  readonly label: string;
+  /** Whether the quorum is still to be found. */
+  readonly isSecret?: boolean;
+}
+
+/** The one count that the scene shows. Votes matter more than copies while there is no leader. */
+export function tallyOf(scene: KeyScene): Tally | undefined {
+  const { show, voters, acceptsWrites, quorum } = scene;
+  const against = (text: string, count: number): Tally => ({
+    text,
+    count,
+    ink: count >= quorum ? INK.good : INK.wait,
+    label: raftText.quorum(),
+  });
+  if (voters === undefined) return undefined;
+  if (show.includes("quorum")) return countRunning(scene, voters);
+  if (show.includes("copies") && (acceptsWrites || !show.includes("votes")))
+    return against(raftText.copies(), countCopies(scene));
+  if (!show.includes("votes")) return undefined;
+  // The leader that has a quorum, or else the strongest candidate.
+  const [best] = scene.members
+    .filter(
+      ({ absence, hasQuorum, role, voters: votes = 0 }) =>
+        absence === undefined && votes > 0 && (hasQuorum === true || role !== "leader"),
+    )
+    .toSorted(
+      (a, b) =>
+        Number(b.hasQuorum) - Number(a.hasQuorum) || (b.term ?? 0) - (a.term ?? 0) || (b.voters ?? 0) - (a.voters ?? 0),
+    );
+  return against(best === undefined ? raftText.votes() : raftText.votesFor({ name: best.name }), best?.voters ?? 0);
+}
+
+function countRunning(scene: KeyScene, total: number): Tally {
+  const { running: count, quorum, acceptsWrites } = scene;
+  const text = raftText.running({ count, total });
+  if (count < quorum) return { text, count, ink: INK.bad, label: `✕ ${raftText.noQuorum()}` };
+  const isSecret = goalAt(scene, "count") !== undefined && count > quorum;
+  const label = acceptsWrites ? raftText.quorum() : raftText.electing();
+  return {
+    text,
+    count,
+    isSecret,
+    ink: acceptsWrites ? INK.good : INK.wait,
+    label: isSecret ? raftText.unknownQuorum() : label,
+  };
+}
+
+/** How many members have the latest write in their logs. */
+function countCopies({ members }: KeyScene): number {
+  const all = members.flatMap(({ writes = [] }) => writes).toSorted((a, b) => a.index - b.index);
+  return all.filter(({ index, value }) => index === all.at(-1)?.index && value === all.at(-1)?.value).length;
+}
+
 /** A mark for each voter, and a frame around those that make a quorum, unless that number is still to be found. */
 export function QuorumCount({ scene, box }: Props): ReactNode {
-  const { running, voters = 0, quorum, acceptsWrites } = scene;
-  const isKnown = goalAt(scene, "count") === undefined || running <= quorum;
-  const majority = acceptsWrites
-    ? { ink: INK.good, label: raftText.quorum() }
-    : { ink: INK.wait, label: raftText.electing() };
-  const { ink, label } = running < quorum ? { ink: INK.bad, label: `✕ ${raftText.noQuorum()}` } : majority;
+  const { voters = 0, quorum } = scene;
+  const tally = tallyOf(scene);
+  if (tally === undefined) return null;
+  const { text, count, ink, label, isSecret = false } = tally;
   return (
     <g transform={placeAt({ x: box.x + box.width / 2, y: box.y + 16 })}>
       <Label x={-8} y={0} anchor="end" ink={INK.plain}>
-        {raftText.running({ count: running, total: voters })}
+        {text}
       </Label>
       {Array.from({ length: voters }, (_, index) => (
         <circle
           key={index}
           cx={(index + 0.5) * MARK_SPACING}
           r={8}
-          fill={index < running ? ink : "none"}
+          fill={index < count ? ink : "none"}
           stroke={INK.edge}
         />
       ))}
-      {isKnown && (
+      {!isSecret && (
         <rect y={-11} width={quorum * MARK_SPACING} height={22} rx={11} fill="none" stroke={ink} strokeWidth={1.5} />
       )}
       <Label x={(quorum * MARK_SPACING) / 2} y={18} ink={ink}>
-        {isKnown ? label : raftText.unknownQuorum()}
+        {label}
       </Label>
+    </g>
+  );
+}
+
+/** It is dashed until it has been saved. */
+export function SnapshotFile({ scene: { snapshot }, box }: Props): ReactNode {
+  if (snapshot === undefined) return null;
+  const { file, value } = snapshot;
+  return (
+    <g transform={placeAt(centerOf(box))}>
+      <Label x={-8} y={0} anchor="end" font="bold" ink={INK.plain}>
+        {file}
+      </Label>
+      <path
+        d="M0-17H50l10 10V17H0Z"
+        fill={INK.paper}
+        stroke={INK.edge}
+        strokeWidth={1.5}
+        strokeDasharray={value === undefined ? "4 4" : undefined}
+      />
+      {value !== undefined && (
+        <g transform="translate(19 2)" className="raft-pop">
+          <Teapot ink={INK.plain} />
+          <Label x={26} y={0} font="bold" ink={INK.plain}>
+            {value}
+          </Label>
+        </g>
+      )}
     </g>
   );
 }

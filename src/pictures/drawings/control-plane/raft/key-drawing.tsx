@@ -1,13 +1,14 @@
 import "../../kit/canvas/sheet.css";
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
-import { interpolate, type Point } from "../../../views/geometry.ts";
+import { pathOf, type Point, pointAlong } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
+import { mix } from "../../kit/layout/motion.ts";
 import { WANTED_STYLE } from "../../kit/shapes/goal.tsx";
 import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
-import { Losses, QuorumCount, resultOf } from "./key-counts.tsx";
+import { Losses, QuorumCount, resultOf, SnapshotFile } from "./key-counts.tsx";
 import { backingAt, GoalLabels, GoalOutlines, type RaftMark, marksOf } from "./key-goals.tsx";
 import { goalAt, type KeyLayout, layOutKey } from "./key-layout.ts";
 import { detailsOf, KeyHolder, shortValue, statusOf, Switches } from "./key-member.tsx";
@@ -22,13 +23,17 @@ interface Props {
 
 const CALL_INKS = { waiting: INK.act, confirmed: INK.cable, refused: INK.wait, failed: INK.bad } as const;
 const CROSS_SHIFT = 0.08;
+/** With more cuts, the crosses would be behind the members' labels. */
+const CROSSES_MAX = 4;
+/** From the lower edge of the sites to a call that passes below their members. */
+const LANE_RISE = 9;
 const VOTES = {
   ask: { ink: INK.wait, sign: "?" },
   yes: { ink: INK.good, sign: "✓" },
   no: { ink: INK.bad, sign: "✕" },
 } as const;
 
-/** The members of a lab's cluster, each with its copy of one key. */
+/** The members of a cluster, each with its copy of one key. */
 export function KeyDrawing({ data: scene, size, verdict, ...clicks }: DrawingProps<KeyScene, unknown>): ReactNode {
   const layout = layOutKey(scene, size);
   const { shops, footer, isFlat, pointOf } = layout;
@@ -43,7 +48,8 @@ export function KeyDrawing({ data: scene, size, verdict, ...clicks }: DrawingPro
           <GoalOutlines marks={marks.filter(({ place }) => place !== "member")} />
           {isFlat ? null : <Network scene={scene} layout={layout} isCutWanted={isCutWanted} />}
           <GoalOutlines marks={marks.filter(({ place }) => place === "member")} />
-          {isFlat ? null : <Traffic scene={scene} layout={layout} />}
+          {isFlat ? null : <Calls scene={scene} layout={layout} />}
+          {isFlat ? null : <Messages scene={scene} layout={layout} />}
           {shops.map((stall) => (
             <Stall key={stall.shop.name} {...stall} scene={scene} isWon={isWon} />
           ))}
@@ -57,7 +63,8 @@ export function KeyDrawing({ data: scene, size, verdict, ...clicks }: DrawingPro
               />
             </g>
           ))}
-          {scene.show.includes("quorum") && scene.voters !== undefined && <QuorumCount scene={scene} box={footer} />}
+          <QuorumCount scene={scene} box={footer} />
+          <SnapshotFile scene={scene} box={footer} />
           <Losses scene={scene} box={footer} />
           <GoalLabels marks={marks} width={size.width} />
         </g>
@@ -82,7 +89,7 @@ function describe(scene: KeyScene, marks: readonly RaftMark[]): string {
   return [
     ...members.flatMap((member) => [
       raftText.holds({ name: member.name, key, value: shortValue(member.value) }),
-      statusOf(member),
+      statusOf(member, scene),
       ...detailsOf(member, scene),
     ]),
     ...losses.map((loss) => `${raftText.without({ name: loss.name })}: ${resultOf(loss, scene)}`),
@@ -94,18 +101,10 @@ function describe(scene: KeyScene, marks: readonly RaftMark[]): string {
   ].join(" ");
 }
 
-function lineOf(from: Point, to: Point): string {
-  return `M${from.x} ${from.y}L${to.x} ${to.y}`;
-}
-
-/** In a triangle, a straight line from the shop would pass through the nearest member. */
-function routeOf(from: Point, to: Point, turnX: number): string {
-  return `M${from.x} ${from.y}H${turnX}V${to.y}H${to.x}`;
-}
-
 function Network({ scene, layout, isCutWanted }: Props & { readonly isCutWanted: boolean }): ReactNode {
   const { members, links, targets } = scene;
-  const { sites, pointOf } = layout;
+  const { sites, linkBetween } = layout;
+  const hasCrosses = links.filter(({ cutBy }) => cutBy.length > 0).length <= CROSSES_MAX;
   // A cross keeps away from the member that is cut off, whose outline would hide it.
   const crossShareOf = (one: string, other: string): number =>
     0.5 + CROSS_SHIFT * (Number(one === targets.members.partition) - Number(other === targets.members.partition));
@@ -119,15 +118,23 @@ function Network({ scene, layout, isCutWanted }: Props & { readonly isCutWanted:
         .filter(({ between, cutBy }) => between.every(isPresent) && (sites.length === 0 || cutBy.length > 0))
         .map(({ between: [one, other], cutBy }) =>
           cutBy.length === 0 ? (
-            <path key={one + other} d={lineOf(pointOf(one), pointOf(other))} stroke={INK.edge} opacity={0.35} />
+            <path
+              key={one + other}
+              d={pathOf([linkBetween(one, other)])}
+              fill="none"
+              stroke={INK.edge}
+              opacity={0.35}
+            />
           ) : (
             <g key={one + other} stroke={INK.bad} style={isCutWanted ? WANTED_STYLE : undefined}>
-              <path d={lineOf(pointOf(one), pointOf(other))} strokeDasharray="2 6" />
-              <path
-                d="M-7-7 7 7M7-7-7 7"
-                strokeWidth={3.5}
-                transform={placeAt(interpolate(pointOf(one), pointOf(other), crossShareOf(one, other)))}
-              />
+              <path d={pathOf([linkBetween(one, other)])} fill="none" strokeDasharray="2 6" />
+              {hasCrosses && (
+                <path
+                  d="M-7-7 7 7M7-7-7 7"
+                  strokeWidth={3.5}
+                  transform={placeAt(pointAlong([linkBetween(one, other)], crossShareOf(one, other)))}
+                />
+              )}
             </g>
           ),
         )}
@@ -135,47 +142,49 @@ function Network({ scene, layout, isCutWanted }: Props & { readonly isCutWanted:
   );
 }
 
-/** The shops' calls, and the messages between the members. */
-function Traffic({ scene, layout }: Props): ReactNode {
-  const { shops, pointOf } = layout;
-  const isTriangle = scene.members.length === 3 && shops.length === 1;
-  return (
-    <>
-      {shops.map(
-        ({ shop, box }) =>
-          shop.call && (
-            <path
-              key={shop.name}
-              d={
-                isTriangle
-                  ? routeOf(windowOf({ shop, box, scene }), pointOf(shop.call.member), box.width + 2)
-                  : lineOf(windowOf({ shop, box, scene }), pointOf(shop.call.member))
-              }
-              fill="none"
-              stroke={CALL_INKS[shop.call.outcome]}
-              strokeWidth={2.5}
-              strokeDasharray={shop.call.outcome === "confirmed" ? undefined : "5 6"}
-            />
-          ),
-      )}
-      {scene.lagMillis > 0 && <Messages scene={scene} layout={layout} />}
-    </>
+/** Each shop's latest call. */
+function Calls({ scene, layout }: Props): ReactNode {
+  const { shops, sites, area, pointOf } = layout;
+  // With three members, a straight line from a single shop would pass through the nearest.
+  const routeOf = (from: Point, to: Point): string => {
+    if (scene.members.length !== 3 || shops.length !== 1) return `M${from.x} ${from.y}L${to.x} ${to.y}`;
+    const laneY = sites.length > 0 ? area.y + area.height - LANE_RISE : to.y;
+    return `M${from.x} ${from.y}H${area.x + 2}V${laneY}H${to.x}V${to.y}`;
+  };
+  return shops.map(
+    ({ shop, box }) =>
+      shop.call && (
+        <path
+          key={shop.name}
+          d={routeOf(windowOf({ shop, box, scene }), pointOf(shop.call.member))}
+          fill="none"
+          stroke={CALL_INKS[shop.call.outcome]}
+          strokeWidth={2.5}
+          strokeDasharray={shop.call.outcome === "confirmed" ? undefined : "5 6"}
+        />
+      ),
   );
 }
 
-/** A live picture is read only a few times during a flight, so each message travels by itself once it has appeared. */
-function Messages({ scene, layout: { pointOf, radius } }: Props): ReactNode {
-  return scene.flights.map((flight) => {
-    const from = pointOf(flight.from);
-    const to = pointOf(flight.to);
-    const rim = radius / Math.hypot(to.x - from.x, to.y - from.y);
+/**
+ * A figure says where each message is. A level's picture is read only a few times during a flight, so there a message
+ * travels by itself once it has appeared.
+ */
+function Messages({ scene, layout: { linkBetween, radius } }: Props): ReactNode {
+  const visible = scene.flights.filter(({ share }) => share !== undefined || scene.lagMillis > 0);
+  return visible.map((flight) => {
+    const link = linkBetween(flight.from, flight.to);
+    const [from] = link;
+    const middle = pointAlong([link], 0.5);
+    const rim = radius / (2 * Math.hypot(middle.x - from.x, middle.y - from.y));
     const at = (share: number): string => {
-      const { x, y } = interpolate(from, to, share);
+      const { x, y } = pointAlong([link], mix(rim, 1 - rim, share));
       return `${x}px ${y}px`;
     };
-    const style = { translate: at(0.4), "--from": at(rim), "--to": at(1 - rim), "--flight": `${scene.lagMillis}ms` };
+    const way = { "--from": at(0), "--via": at(0.5), "--to": at(1), "--flight": `${scene.lagMillis}ms` };
+    const style = { translate: at(flight.share ?? 0.4), ...way };
     return (
-      <g key={flight.order} className="raft-travel" style={style}>
+      <g key={flight.order} className={flight.share === undefined ? "raft-travel" : "raft-placed"} style={style}>
         <Payload flight={flight} scene={scene} />
       </g>
     );

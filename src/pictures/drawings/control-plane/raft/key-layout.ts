@@ -1,5 +1,5 @@
 // The shops are at the sides, the members stand in a ring or in their sites, and the counts are below them.
-import type { Box, Point, Size } from "../../../views/geometry.ts";
+import { type Box, type Curve, interpolate, type Point, type Size, straightCurve } from "../../../views/geometry.ts";
 import type { RaftGoal, KeyScene, RaftSite, RaftShop } from "./key-model.ts";
 
 export interface KeyLayout {
@@ -14,6 +14,7 @@ export interface KeyLayout {
   readonly footer: Box;
   readonly sites: readonly (Box & RaftSite)[];
   readonly pointOf: (name: string) => Point;
+  readonly linkBetween: (one: string, other: string) => Curve;
 }
 
 const FLAT_BELOW = 240;
@@ -27,6 +28,10 @@ export const LINE_HEIGHT = 18;
 /** Keeps an outline clear of the shop's call, and of what is below the lowest member. */
 const OUTLINE_ROOM = 12;
 const GAP = 4;
+const BEND = 78;
+const COUNTS = ["quorum", "copies", "votes"] as const;
+/** Even a low ring leaves the messages some way to go, if there is room. */
+const RING_WIDTH_MIN = 320;
 
 /** What a goal's outline surrounds. */
 export type RaftPlace = "shelf" | "customer" | "member" | "site" | "cluster" | "count";
@@ -54,8 +59,8 @@ export function goalAt({ goals }: KeyScene, place: RaftPlace): RaftGoal | undefi
 }
 
 export function layOutKey(scene: KeyScene, { width, height }: Size): KeyLayout {
-  const { members, losses, show } = scene;
-  const footerHeight = losses.length > 0 || show.includes("quorum") || goalAt(scene, "count") ? FOOTER_HEIGHT : 0;
+  const { members } = scene;
+  const footerHeight = hasFooter(scene) ? FOOTER_HEIGHT : 0;
   // A member's outline leaves no room for a footer in a ring of the least height.
   const isFlat = height < FLAT_BELOW + (goalAt(scene, "member") ? footerHeight : 0);
   const isNarrow = width < NARROW_BELOW;
@@ -97,7 +102,26 @@ export function layOutKey(scene: KeyScene, { width, height }: Size): KeyLayout {
     footer: { x: left, y: top + area.height, width: width - left, height: footerHeight },
     sites,
     pointOf,
+    linkBetween: (one, other) =>
+      linkOf(
+        pointOf(one),
+        pointOf(other),
+        sites.length === 0 && members.length === 3 && inner.width > BEND + 2 * radius,
+      ),
   };
+}
+
+/** In a triangle with room for it, the upright link bends inward, because the upper member's labels would hide its messages. */
+function linkOf(from: Point, to: Point, mayBend: boolean): Curve {
+  if (!mayBend || Math.abs(from.x - to.x) > 1) return straightCurve(from, to);
+  const control = (share: number): Point => ({ ...interpolate(from, to, share), x: from.x - BEND });
+  return [from, control(0.1), control(0.9), to];
+}
+
+function hasFooter(scene: KeyScene): boolean {
+  const { show, losses, snapshot } = scene;
+  const hasCount = COUNTS.some((part) => show.includes(part)) || goalAt(scene, "count") !== undefined;
+  return hasCount || losses.length > 0 || snapshot !== undefined;
 }
 
 function linesOf({ show, goals }: KeyScene): number {
@@ -116,7 +140,7 @@ function onRing(box: Box, index: number, count: number): Point {
   const angles = Array.from({ length: count }, (_, place) => turn + (2 * Math.PI * place) / count);
   const shareOf = (values: readonly number[]): number =>
     ((values[index] ?? 0) - Math.min(...values)) / Math.max(1, Math.max(...values) - Math.min(...values));
-  const width = Math.min(box.width, 1.7 * box.height);
+  const width = Math.min(box.width, Math.max(RING_WIDTH_MIN, 1.7 * box.height));
   return {
     x: box.x + (box.width - width) / 2 + width * shareOf(angles.map((angle) => -Math.cos(angle))),
     y: box.y + box.height * shareOf(angles.map((angle) => -Math.sin(angle))),

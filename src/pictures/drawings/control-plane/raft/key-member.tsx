@@ -2,6 +2,8 @@
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { Chip, chipWidth } from "../../kit/shapes/chip.tsx";
 import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { KeyButton } from "./key-button.tsx";
@@ -32,8 +34,9 @@ const LOGGED_MAX = 3;
 /** Keeps a switch below the name of even the smallest member. */
 const SWITCH_DROP = 20;
 
-export function statusOf({ absence, role }: DrawnMember): string {
+export function statusOf({ absence, role, term = 0 }: DrawnMember, { show }: KeyScene): string {
   if (absence !== undefined) return raftText[absence]();
+  if (role === "leader" && show.includes("terms")) return raftText.leaderIn({ term });
   if (role === "leader" || role === "follower" || role === "learner") return raftText[role]();
   return role?.endsWith("candidate") === true ? raftText.candidate() : "";
 }
@@ -126,16 +129,43 @@ function Unstarted({ radius }: Pick<KeyLayout, "radius">): ReactNode {
 
 function Details({ member, scene, layout: { radius }, backing }: HolderProps): ReactNode {
   const lines =
-    scene.sites.length > 0 ? [] : [...detailsOf(member, scene), statusOf(member)].filter((line) => line !== "");
+    scene.sites.length > 0 ? [] : [...detailsOf(member, scene), statusOf(member, scene)].filter((line) => line !== "");
+  const logLine = scene.show.includes("logs") ? Number(scene.show.includes("revisions")) : undefined;
   return lines.map((line, index) => (
-    <g key={line} transform={placeAt({ x: 0, y: radius + 14 + index * LINE_HEIGHT })}>
+    <g key={index} transform={placeAt({ x: 0, y: radius + 14 + index * LINE_HEIGHT })}>
       {/* Links pass behind the text. */}
       <rect x={-DETAILS_WIDTH / 2} y={-LINE_HEIGHT / 2} width={DETAILS_WIDTH} height={LINE_HEIGHT} fill={backing} />
-      <Label x={0} y={0} ink="var(--tone)">
-        {line}
-      </Label>
+      {index === logLine ? (
+        <Log member={member} />
+      ) : (
+        <Label x={0} y={0} ink="var(--tone)">
+          {line}
+        </Label>
+      )}
     </g>
   ));
+}
+
+/** The latest writes. One that the member does not know to be committed is dashed, and an overwritten one struck out. */
+function Log({ member: { writes = [], overwritten } }: Pick<Props, "member">): ReactNode {
+  const kept = writes.map(({ value, isCommitted }) => ({ value, tone: isCommitted ? "plain" : "wait" }) as const);
+  const struck = overwritten === undefined ? [] : [{ value: overwritten, tone: "bad" } as const];
+  const entries = [...kept, ...struck].slice(-LOGGED_MAX);
+  const pitch = Math.max(0, ...entries.map(({ value }) => chipWidth(shortValue(value)))) + 3;
+  const left = (widthOf(raftText.logName()) - entries.length * pitch) / 2;
+  return (
+    <>
+      <Label x={left - 2} y={0} anchor="end" ink="var(--tone)">
+        {raftText.logName()}
+      </Label>
+      {entries.map(({ value, tone }, index) => (
+        <g key={index} transform={placeAt({ x: left + (index + 0.5) * pitch, y: 0 })}>
+          <Chip x={0} y={0} text={shortValue(value)} tone={tone} isDashed={tone === "wait"} />
+          {tone === "bad" && <path d="M-8 8 8-8" stroke={INK.bad} strokeWidth={1.5} />}
+        </g>
+      ))}
+    </>
+  );
 }
 
 /** Each switch takes a click on the whole member, the last one first. */

@@ -1,4 +1,4 @@
-// The data of the raft drawing in a level: an etcd cluster at one moment, and the value of one key in it.
+// The scene of the raft drawing: an etcd cluster at one moment, and the value of one key in it.
 // The key is a shop's stock of teapots. So a client of etcd is drawn as a shop, and a sale is a write that lowers the
 // value by one.
 import type { KeyCall, KeyMember, KeyView } from "@workbook/engine";
@@ -7,8 +7,10 @@ import type { PictureOptions } from "@workbook/labs";
 export type RaftOptions = PictureOptions["raft"];
 export type GoalKind = NonNullable<RaftOptions["goals"]>[number];
 
-/** The data of the whole picture. `links` connect the members, and `flights` are the messages under way on them. */
-export interface KeyScene extends Pick<KeyView, "links" | "flights"> {
+/** The data of the whole picture. `links` connect the members. */
+export interface KeyScene extends Pick<KeyView, "links"> {
+  /** The messages under way. In a figure, each has the `share` of its way that it has covered. */
+  readonly flights: readonly (KeyView["flights"][number] & { readonly share?: number })[];
   readonly key: string;
   /** The optional parts that the level wants drawn, such as `timers` or `logs`. */
   readonly show: NonNullable<RaftOptions["show"]>;
@@ -28,11 +30,15 @@ export interface KeyScene extends Pick<KeyView, "links" | "flights"> {
   /** How many voting members there are. Undefined while the learner has yet to list them. */
   readonly voters: number | undefined;
   readonly quorum: number;
+  /** In a figure that saves one. It has no value until then. */
+  readonly snapshot?: { readonly file: string; readonly value: string | undefined } | undefined;
 }
 
 /** A member, or a machine that could be one. A listed member without a machine has only a name and an absence. */
 export interface DrawnMember extends Partial<KeyMember> {
   readonly name: string;
+  /** In a figure, the value of a write that a leader has removed from its log. */
+  readonly overwritten?: string | undefined;
   /** Why it takes no part in the cluster, if it does not. */
   readonly absence:
     | "off" // It was stopped cleanly.
@@ -64,6 +70,9 @@ export interface RaftShop {
   readonly revision: number | undefined;
   /** The learner's latest read or write as this client. */
   readonly call: KeyCall | undefined;
+  /** In a figure, its calls so far, numbered among those of all clients, and the most that a client has by the end. */
+  readonly steps?: readonly (Pick<KeyCall, "verb" | "value" | "outcome"> & { readonly number: number })[];
+  readonly stepRows?: number;
   /** The result of that call, which decides the shop's facial expression and caption. */
   readonly status:
     | "client" // There is nothing to report, so the caption only says "client".

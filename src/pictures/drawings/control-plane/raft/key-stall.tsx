@@ -24,6 +24,9 @@ const WINDOW = { x: -58, y: 14, width: 116, height: 78 };
 const WOOD = "#a9743f";
 const SHELF = { columns: 3, places: 6 };
 const ROW = 29;
+const STEP_ROW = 17;
+const STEP_MARKS = { waiting: "", confirmed: " ✓", refused: " ✕", failed: " ✕" };
+const STEP_INKS = { waiting: INK.act, confirmed: INK.plain, refused: INK.bad, failed: INK.bad };
 const TEXT_HEIGHT = 54;
 /** Below the shelf or the customer, for the label of a goal. */
 const GOAL_ROW = 20;
@@ -44,7 +47,8 @@ function measure({ shop, box, scene }: Props): Point & Record<"scale" | "speech"
   const sellerRows = box.height < 2 * FULL.shelf ? 2 : 3;
   const shelfRow = goalAt(scene, "shelf") === undefined ? 0 : GOAL_ROW;
   const goalRows = shelfRow + (goalAt(scene, "customer") === undefined ? 0 : GOAL_ROW);
-  const fixed = TEXT_HEIGHT + goalRows + ROW * (shop.member === undefined ? 1 : sellerRows);
+  const buttonRows = ROW * (shop.member === undefined ? 1 : sellerRows);
+  const fixed = TEXT_HEIGHT + goalRows + (shop.stepRows === undefined ? buttonRows : shop.stepRows * STEP_ROW);
   const shapes = FULL.shelf + FULL.customer;
   const scale = Math.max(0, Math.min(box.width / FULL.width, (box.height - fixed) / shapes));
   return {
@@ -84,8 +88,8 @@ export function speechOf({ status, call }: RaftShop): string {
 }
 
 export function Stall({ shop, scene, box, isWon }: Props & { readonly isWon: boolean }): ReactNode {
-  const { scale, speech, ...at } = measure({ shop, box, scene });
-  const { name, revision, status } = shop;
+  const { scale, speech, buttons, ...at } = measure({ shop, box, scene });
+  const { name, revision, status, steps = [] } = shop;
   const hasRevision = scene.show.includes("revisions") && revision !== undefined;
   const line = { x: 0, room: box.width, font: box.width < FULL.width ? undefined : "bold" } as const;
   return (
@@ -108,6 +112,15 @@ export function Stall({ shop, scene, box, isWon }: Props & { readonly isWon: boo
       <g transform={`translate(0 ${speech + 12 + 22 * scale}) scale(${scale})`}>
         <Shopper shop={shop} isWon={isWon && status !== "timedOut"} />
       </g>
+      {steps.map(({ number, verb, value = "", outcome }, index) => {
+        const call = raftText[verb === "get" ? "stepRead" : "stepWrite"]({ value }).trim();
+        const mark = verb === "get" && outcome === "confirmed" ? "" : STEP_MARKS[outcome];
+        return (
+          <Label key={number} x={-36} y={buttons - 6 + index * STEP_ROW} anchor="start" ink={STEP_INKS[outcome]}>
+            {`${number}. ${call}${mark}`}
+          </Label>
+        );
+      })}
     </g>
   );
 }

@@ -1,5 +1,5 @@
-// Reads the raft drawing, which shows the members of etcd. It has two forms: a level follows one key, which it names
-// in the option `key`, and a chapter's figure shows the protocol's roles, logs and messages over time.
+// Reads the raft drawing, which shows the members of etcd with their copies of one key. A level names that `key`, and
+// is drawn at one moment. A figure, or a question without a key, plays the same scene over time.
 import type { Reader } from "../../contract.ts";
 import { readFigure } from "./figure-reader.ts";
 import type { KeyScene } from "./key-model.ts";
@@ -7,7 +7,10 @@ import { readKeyScene, showsSuccess } from "./key-reader.ts";
 import type { RaftPicture } from "./model.ts";
 
 export const raftReader: Reader<"raft", RaftPicture | KeyScene> = {
-  read: (run, { key, ...options }) => (key === undefined ? readFigure(run) : readKeyScene(run, key, options)),
+  read: (run, options) =>
+    options.key === undefined || run.figure !== undefined
+      ? readFigure(run, options)
+      : readKeyScene(run, options.key, options),
   // A level's data is a `KeyScene`. Only that has goals, so a figure never shows trouble.
   showsTrouble: (content) => "goals" in content && !showsSuccess(content),
   measures: () => [],
