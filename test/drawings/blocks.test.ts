@@ -1,13 +1,13 @@
+import { formatIpv4 } from "@workbook/engine";
 import { expect, test } from "vitest";
 import type { AddressMap, Cable } from "../../src/pictures/drawings/addresses/address-map/model.ts";
+import { outcomeOf } from "../../src/pictures/drawings/addresses/address-map/outcome.ts";
 import type { BlocksPicture } from "../../src/pictures/drawings/addresses/blocks/blocks.ts";
-import type { RangesPicture } from "../../src/pictures/drawings/addresses/ranges/reader.ts";
 import { play, run, specs } from "./play.ts";
 
 test.each([
   ["pod-cidrs", {}, { blocks: 4, podsPerNode: 253, unassigned: 2 }],
   ["pod-cidrs", { prefix: 24, mask: 27 }, { blocks: 8, podsPerNode: 29, unassigned: 0 }],
-  ["free-bits", { mask: 26 }, { addresses: 64, podsPerNode: 61 }],
   ["one-digit", {}, { lost: 1 }],
   ["one-digit", { address: "10.245.0.80" }, { lost: 0 }],
   ["longest-prefix-wins", {}, { route: "10.244.0.0/24" }],
@@ -31,7 +31,36 @@ test("the nodes have the blocks that kubectl lists", () => {
 });
 
 test("the ranges and Pod addresses are those in the chapter's text", () => {
-  const { ranges, nodes } = run("three-ranges").pictures[0] as RangesPicture;
-  expect(ranges).toEqual({ nodes: "192.168.64.0/24", pods: "10.244.0.0/22", services: "10.96.0.0/12" });
-  expect(nodes.map(({ podAddress }) => podAddress)).toEqual(["10.244.0.2", "10.244.1.2"]);
+  const { ranges, subject } = run("three-ranges").pictures[0] as AddressMap;
+  expect(ranges.map(({ first, size }) => `${formatIpv4(first)}/${32 - Math.log2(size)}`)).toEqual([
+    "10.244.0.0/24",
+    "10.244.1.0/24",
+    "10.96.0.0/12",
+    "192.168.64.0/24",
+  ]);
+  expect(subject?.text).toBe("10.244.0.2");
+});
+
+test.each([
+  ["three-sizes", ["class A: 8 network bits", "class B: 16 network bits", "class C: 24 network bits"]],
+  ["free-bits", ["64 addresses", "128 addresses", "256 addresses"]],
+  ["the-top-route-wins", ["default: server replies", "10.244.0.0/24: no reply"]],
+  ["one-side-has-to-move", ["10.244.0.80: database replies", "10.244.0.0/24: no reply"]],
+  ["how-far-it-reaches", ["only the sender itself", "worker-2 replies", "database replies"]],
+  ["one-ping-many-replies", ["worker-2 replies", "worker-2, worker-3 reply", "worker-2, worker-3 reply"]],
+  ["three-errors", ["No route to host", "timed out", "Connection refused"]],
+  ["a-service-takes-the-address", ["warehouse replies", "Service blog replies"]],
+  ["a-better-plan", ["overlaps, fits 4 nodes", "no overlap, fits 256 nodes"]],
+])("the steps of %s end as %j", (id, outcomes) => {
+  const map = run(id).pictures[0] as AddressMap;
+  expect([...map.earlier!, map].map((step) => outcomeOf(step).outcome)).toEqual(outcomes);
+});
+
+test("each error ends its packets at another place", () => {
+  const map = run("three-errors").pictures[0] as AddressMap;
+  expect([...map.earlier!, map].map(({ scene }) => (scene as Cable).losses)).toEqual([
+    ["web"],
+    ["worker-1"],
+    ["database"],
+  ]);
 });

@@ -3,22 +3,22 @@ meta.description:
   linted: 77a4lz
   text: 地址分类、CIDR、路由、特殊地址与私有地址，以及如何给集群选择不与其他网络重叠的网段。
 (top):
-  source: 96h4a8
-  linted: i3p36j
+  source: xw6ljl
+  linted: gwf2h5
   text: |-
     办公网里的服务器，你的 Pod 都访问得到，唯独 `10.244.0.80` 这台数据库不行。数据库运行正常，办公网的防火墙连一次连接尝试都没记录到。更奇怪的是，地址里只要改一个数字，就一切正常。
 
     [[1]]
 
-    要弄清原因，得学会像 Linux 那样读地址。然后我们就能修好这条连接，再规划一个不会出这种问题的集群。
+    要弄清原因，得学会像 Linux 那样读地址。
 (top)/explorable1.title:
   source: a0i4d4
   linted: mo68hu
   text: 一个数字之差
 (top)/explorable1.caption:
-  source: 6btr21
-  linted: emfjhe
-  text: 看看数据包止步于哪里，再试试另一个地址。
+  source: ei9iyf
+  linted: yvv60x
+  text: Pod `web` 访问路由器后面的办公网数据库。看看数据包止步于哪里。
 (top)/explorable1.alt:
   source: 8x9fb6
   linted: qa8qga
@@ -32,12 +32,12 @@ meta.description:
   linted: 6s16jy
   text: '**数据库有应答**。'
 (top)/explorable1.results.1.text:
-  source: 1y8ntw
-  linted: sbxxux
-  text: '**没有应答**。数据包根本没有到达路由器。'
+  source: xqxza2
+  linted: wfrl3i
+  text: '**没有应答**。数据包根本到不了路由器，发往 `10.245.0.80` 的却能到。'
 classes-are-history:
-  source: e3jbng
-  linted: ucfw5l
+  source: 4au2ad
+  linted: v7r8j1
   text: |-
     ## A 到 E 五类地址
 
@@ -53,12 +53,42 @@ classes-are-history:
     | D | `1110` | 224–239 | 无：表示一组主机 |
     | E | `1111` | 240–255 | 无：保留 |
 
+    [[1]]
+
     数据库的两个地址都以 10 开头，按类别算，它们属于同一个网络。不过路由器早已不看类别了，虽然老工具 `ifconfig` 在没有别的依据时仍会按类别推断。
 
-    [[1]]
+    [[2]]
+classes-are-history/explorable1.title:
+  source: dz0dcg
+  linted: v96c4t
+  text: 过去，地址的类别决定了网络的大小
+classes-are-history/explorable1.caption:
+  source: z4oeff
+  linted: y5o618
+  text: 最前面几位决定类别，也就决定了主机数。
+classes-are-history/explorable1.alt:
+  source: sm27l0
+  linted: 5pu8ge
+  text: 以 10 开头的地址属于 A 类，可容纳 1600 万台主机。以 172 开头的属于 B 类，可容纳 65,534 台；以 192 开头的属于 C 类，可容纳 254 台。
+classes-are-history/explorable1.pictures.0.steps.0.label:
+  source: fia8p2
+  linted: p4nffh
+  text: 地址 10.244.0.80
+classes-are-history/explorable1.pictures.0.steps.1.label:
+  source: vb1lye
+  linted: 7x63ty
+  text: 地址 172.20.5.9
+classes-are-history/explorable1.pictures.0.steps.2.label:
+  source: 3t2r12
+  linted: s7yedm
+  text: 地址 192.168.0.9
+classes-are-history/explorable1.results.0.text:
+  source: ln3rir
+  linted: xao5bv
+  text: '**只有三种大小**，没有中间档。D 类和 E 类不分配给主机。'
 networks-masks-and-cidr:
-  source: fg76o5
-  linted: remlmb
+  source: 2os591
+  linted: ksa9fl
   text: |-
     ## CIDR：前缀与子网掩码
 
@@ -66,33 +96,41 @@ networks-masks-and-cidr:
 
     所以 **CIDR**（无类别域间路由）把大小直接写在斜杠后面。`10.244.0.0/24` 的前 24 位固定，称为**前缀**（prefix），其余各位任意（003-185、003-186、003-187、003-188）。24 位正好是三段，所以可以读作“`10.244.0.` 后面跟任意数”。改一个数字结果就不同，原因正在于此：`10.244.0.80` 在这个网段里，`10.245.0.80` 却不在。
 
-    前缀可以是任意长度，与类别无关，每短一位，网段就大一倍。
+    前缀可以是任意长度，与类别无关。
 
     [[1]]
 
-    主机自己所在的网段叫**子网**（subnet）。主机认为这些地址都在自己的**链路**（link）上，也就是本地网络里；发往其他地址的包则交给路由器，即它的网关。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
+    主机自己所在的网段叫**子网**（subnet）。主机认为这些地址都在自己的**链路**（link）上，也就是本地网络里；发往其他地址的包则交给路由器，即它的网关。子网的第一个和最后一个地址不能分给主机。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
 
     [[2]]
 networks-masks-and-cidr/explorable1.title:
-  source: 7qecyv
-  linted: 8bh482
-  text: 每多一个可变位，网段就翻一倍
+  source: 9r1kb9
+  linted: wdbe7u
+  text: 如今由前缀决定大小：每短一位，网段就大一倍
 networks-masks-and-cidr/explorable1.caption:
-  source: qr4tyq
-  linted: 4o59lq
-  text: 把分隔线拖动一位，网段还剩多少？
+  source: 3nau3e
+  linted: 0zmfuy
+  text: 前缀标出 `web` 地址中固定的位，其余各位给子网里的地址编号。
 networks-masks-and-cidr/explorable1.alt:
-  source: a84g1w
-  linted: j6fdww
-  text: 前缀之后的位从全 0 数到全 1，每个地址点亮一个方格。前缀每长一位，方格就少一半。
-networks-masks-and-cidr/explorable1.controls.mask.label:
-  source: 3h6k7t
-  linted: ffdeuc
-  text: 前缀
+  source: q4tal4
+  linted: lhgnal
+  text: web 的前缀从 /26 缩短到 /24，子网就从 64 个地址扩大到 256 个，把数据库的地址也包了进去。
+networks-masks-and-cidr/explorable1.pictures.0.steps.0.label:
+  source: iop7z2
+  linted: ubi5q2
+  text: 前缀 /26
+networks-masks-and-cidr/explorable1.pictures.0.steps.1.label:
+  source: z92afn
+  linted: g02mlx
+  text: 前缀 /25
+networks-masks-and-cidr/explorable1.pictures.0.steps.2.label:
+  source: a62bid
+  linted: ezlkn6
+  text: 前缀 /24
 networks-masks-and-cidr/explorable1.results.0.text:
-  source: fpq93f
-  linted: x3kxls
-  text: '**一个 /<<mask>> 有 <<addresses>> 个地址**。'
+  source: ozj3id
+  linted: mdauuy
+  text: '**`web` 的 /24 包含数据库的地址**，所以 `web` 把数据库当成了邻居。'
 routes-where-a-packet-goes-next:
   source: jlfen9
   linted: ttwz01
@@ -115,36 +153,32 @@ routes-where-a-packet-goes-next:
 
     回包同样按路由走，所以如果笔记本的 VPN 地址落在 Pod CIDR 里，它就收不到回包。
 routes-where-a-packet-goes-next/explorable1.title:
-  source: j1197g
-  linted: f6cljq
-  text: 数据包走最具体的路由
+  source: ch2k98
+  linted: 0a7084
+  text: 数据包走前缀最长的那条路由
 routes-where-a-packet-goes-next/explorable1.caption:
-  source: y29kb0
-  linted: 19aq7p
-  text: 给数据库选一个地址，让 `worker-1` 在第三个节点加入后也访问得到。
+  source: 4i4mr5
+  linted: 71mwxb
+  text: '`worker-1` 的每条路由都画在它覆盖的地址上，前缀长的在上层。'
 routes-where-a-packet-goes-next/explorable1.alt:
-  source: a63wbz
-  linted: 0tsv13
-  text: 标尺上是数据库的地址和各节点的 Pod CIDR。目的地址在 Pod CIDR 内的数据包止步于那个节点，其他数据包经过路由器到达数据库。
-routes-where-a-packet-goes-next/explorable1.controls.address.label:
-  source: 8hwlqe
-  linted: hvr52k
-  text: 数据库地址
-routes-where-a-packet-goes-next/explorable1.controls.nodes.label:
-  source: rhxcpr
-  linted: z6mkh9
-  text: 节点数
+  source: ejytz2
+  linted: 4ehd03
+  text: 10.245.0.80 只有默认路由覆盖，它有应答。10.244.0.80 还被通往本节点 Pod 的路由覆盖，这条路由优先，所以 ping 出不了节点。
+routes-where-a-packet-goes-next/explorable1.pictures.0.steps.0.label:
+  source: 0b9z57
+  linted: m10jnz
+  text: ping 10.245.0.80
+routes-where-a-packet-goes-next/explorable1.pictures.0.steps.1.label:
+  source: qw4j4o
+  linted: x2vr4u
+  text: ping 10.244.0.80
 routes-where-a-packet-goes-next/explorable1.results.0.text:
-  source: 1p1akt
-  linted: 4r49x8
-  text: '**只有默认路由匹配**，所以数据包离开了集群。'
-routes-where-a-packet-goes-next/explorable1.results.1.text:
-  source: k5us4k
-  linted: 73u4fj
-  text: '**<<route>> 优先于默认路由**，所以数据包到不了数据库。'
+  source: sedkwa
+  linted: ve5v5q
+  text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
-  source: 6i02rq
-  linted: zlc3eh
+  source: l5hzxe
+  linted: jhpmgz
   text: |-
     ## 消除重叠
 
@@ -158,9 +192,43 @@ plan-a-clusters-addresses:
 
     从第二行看，数据库是 Pod 所在链路上的邻居，所以 Pod 根本不会请节点转发这个包。防火墙什么也没看到，就是这个原因。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方挪走**。
 
+    [[3]]
+
     节点的 Pod CIDR 不能修改，所以要挪集群，通常得替换每一个节点。不如向办公网再申请一个集群网段之外的地址，或者在这样的地址上加一个代理。你拿到的是 `10.245.0.80`：
 
-    [[3]]
+    [[4]]
+plan-a-clusters-addresses/explorable1.title:
+  source: uuiu92
+  linted: jygini
+  text: 前缀更长的路由帮得了节点，却帮不了它的 Pod
+plan-a-clusters-addresses/explorable1.caption:
+  source: n10f1f
+  linted: 8b3fu8
+  text: 每个发送方都有自己的路由。只有换地址，两者才都能连通。
+plan-a-clusters-addresses/explorable1.alt:
+  source: l2wpww
+  linted: c2ngxd
+  text: 加了 /32 路由，worker-1 能访问数据库，Pod web 却仍在自己的子网里找它。数据库改用 10.245.0.80 后，Pod 就能通过默认路由访问它。
+plan-a-clusters-addresses/explorable1.controls.address.label:
+  source: 8hwlqe
+  linted: hvr52k
+  text: 数据库地址
+plan-a-clusters-addresses/explorable1.pictures.0.steps.0.label:
+  source: n7l67v
+  linted: muevs9
+  text: 节点（加了 /32）
+plan-a-clusters-addresses/explorable1.pictures.0.steps.1.label:
+  source: j21bgt
+  linted: crugjq
+  text: 节点上的 Pod
+plan-a-clusters-addresses/explorable1.results.0.text:
+  source: o25r4s
+  linted: 1jwsti
+  text: '**Pod 自己的路由仍会截走数据包**。只有一方挪走，重叠才会消除。'
+plan-a-clusters-addresses/explorable1.results.1.text:
+  source: bepv36
+  linted: ztrroo
+  text: '**两者都通了**，因为新地址在集群的网段之外。'
 special-addresses:
   source: 5lcxv1
   linted: exvsa4
@@ -172,42 +240,34 @@ special-addresses:
     [[1]]
 
     发往**回环**（loopback）网段 `127.0.0.0/8` 的包，连本机都不会离开（000-105）。每个 Pod 都有自己的回环接口，由其中的容器共用。服务进程可以选择在自己的哪个地址上监听，这时 `0.0.0.0` 表示全部地址。
-special-addresses/figure1.caption:
-  source: 25gnfq
-  linted: yqyjth
-  text: 每种地址都只在自己的框内有效。
-special-addresses/figure1.alt:
-  source: 3x6hhx
-  linted: eob1oo
-  text: 回环地址限于一台主机，链路本地地址限于一条链路，私有地址限于一个组织。
-special-addresses/figure1.boxes.loop.label:
-  source: 94mntn
-  linted: w0pv6m
-  text: 回环地址
-special-addresses/figure1.boxes.local.label:
-  source: 9d3fsa
-  linted: tppcfx
-  text: 链路本地地址
-special-addresses/figure1.boxes.private.label:
-  source: 94mxri
-  linted: nn96ut
-  text: 私有地址
-special-addresses/figure1.boxes.private.note:
-  source: m4i8kk
-  linted: ydb1hn
-  text: 例如 10.0.0.0/8
-special-addresses/figure1.groups.host.label:
-  source: 5fv3ur
-  linted: 2p9un3
-  text: 一台主机
-special-addresses/figure1.groups.link.label:
-  source: fezssz
-  linted: 8jm7p9
-  text: 一条链路
-special-addresses/figure1.groups.site.label:
-  source: ik8orr
-  linted: p4kjj9
-  text: 一个组织
+special-addresses/explorable1.title:
+  source: yezdel
+  linted: ooh8oj
+  text: 空闲的网段未必能用，因为有些地址走不远
+special-addresses/explorable1.caption:
+  source: 0nxnx4
+  linted: 44s4uk
+  text: '`worker-1` 向三种地址发 ping。图钉标出了它们在全部地址中的位置。'
+special-addresses/explorable1.alt:
+  source: fo6tdm
+  linted: qbtflk
+  text: 发往 127.0.0.1 的 ping 不会离开本机。发往链路本地地址的能到达邻居，发往私有地址的则能通过路由器。
+special-addresses/explorable1.pictures.0.steps.0.label:
+  source: hefavk
+  linted: 1slvfk
+  text: 回环 127.0.0.1
+special-addresses/explorable1.pictures.0.steps.1.label:
+  source: apbl6m
+  linted: o3iuhn
+  text: 链路本地 169.254.x
+special-addresses/explorable1.pictures.0.steps.2.label:
+  source: n8wd9r
+  linted: ypzhuz
+  text: 私有 10.x
+special-addresses/explorable1.results.0.text:
+  source: 6i4bzy
+  linted: jtv7h3
+  text: '**只有私有地址能通过路由器**。回环地址出不了本机，链路本地地址出不了所在链路。'
 link-local:
   source: gpx4sz
   linted: p69gut
@@ -225,6 +285,34 @@ link-local:
     | `224.0.0.1` | 本链路上所有主机组成的组 |
 
     [[1]]
+link-local/explorable1.title:
+  source: ub7aer
+  linted: fmntv9
+  text: 广播地址和组播地址代表多台主机
+link-local/explorable1.caption:
+  source: i8lfqi
+  linted: fjc4ye
+  text: Linux 默认忽略这类 ping，图中的节点已设为应答。
+link-local/explorable1.alt:
+  source: uhtznr
+  linted: ypyqhh
+  text: 向 worker-2 的地址发 ping，得到一个应答。广播和组播都得到了两个邻居的应答，路由器后面则没有应答。
+link-local/explorable1.pictures.0.steps.0.label:
+  source: 4ig0n5
+  linted: vinj4p
+  text: 单个地址
+link-local/explorable1.pictures.0.steps.1.label:
+  source: vsrhgz
+  linted: lb2gpk
+  text: 广播 .255
+link-local/explorable1.pictures.0.steps.2.label:
+  source: v7pzje
+  linted: 5k09xk
+  text: 组播 224.0.0.1
+link-local/explorable1.results.0.text:
+  source: 309unl
+  linted: vb9j43
+  text: '**每个邻居都收到了 ping，路由器却不会转发它**。Pod 不能使用这样的地址。'
 private-addresses:
   source: zugy7p
   linted: rwxls2
@@ -236,14 +324,22 @@ private-addresses:
     /12 到哪里结束？前 8 位固定了第一段数字，接下来的 4 位固定了第二段的一半。剩下的一半有 2⁴ = 16 种取值，这里是 16 到 31。
 
     [[1]]
-private-addresses/View1.caption:
-  source: ggrsvu
-  linted: 1vjs6t
-  text: 你可以输入其他网段，验证自己算得对不对。
-private-addresses/View1.alt:
-  source: fcsqy5
-  linted: 11o6h7
-  text: 172.16.0.0/12 的二进制位、掩码和地址范围，其中包含 172.20.5.9。
+private-addresses/explorable1.title:
+  source: 1x6vl7
+  linted: 5kyihn
+  text: 集群和办公网用的是同样三个私有网段
+private-addresses/explorable1.caption:
+  source: 5n47a9
+  linted: cziiun
+  text: 每个网段都只占全部地址的一小块，这里做了放大。
+private-addresses/explorable1.alt:
+  source: ic0ord
+  linted: ajngp6
+  text: Pod web 和数据库都在 10.0.0.0/8 里，连着 VPN 的笔记本电脑在 172.16.0.0/12 里，打印机在 192.168.0.0/16 里。
+private-addresses/explorable1.results.0.text:
+  source: pmdbx8
+  linted: o2hovl
+  text: '**谁都可以用，所以两个网络可能选中同一段**。我们的集群和办公网都在用 `10.0.0.0/8`。'
 read-the-error:
   source: q93sgq
   linted: bous4o
@@ -257,6 +353,34 @@ read-the-error:
     `Connection refused` 通常表示包已经送到，却没有进程接受，这时该查的是目的端，而不是路由。超时则说明数据包半路丢了，往往是被防火墙或 [NetworkPolicy](./isolation.mdx) 丢弃的。
 
     [[2]]
+read-the-error/explorable1.title:
+  source: deafvv
+  linted: 9kd6gu
+  text: 从报错能看出数据包走到了哪里
+read-the-error/explorable1.caption:
+  source: g69wac
+  linted: w8w4ch
+  text: '`web` 尝试连接数据库，分别在三个地方失败。'
+read-the-error/explorable1.alt:
+  source: h0ttg8
+  linted: 39tcn5
+  text: 地址重叠时，数据包止步于 web。防火墙会在半路丢弃数据包。端口不对时，数据包能到达数据库，但遭到拒绝。
+read-the-error/explorable1.pictures.0.steps.0.label:
+  source: 3aaxks
+  linted: yyjzl7
+  text: 地址重叠
+read-the-error/explorable1.pictures.0.steps.1.label:
+  source: w8ixjd
+  linted: b8p0op
+  text: 防火墙
+read-the-error/explorable1.pictures.0.steps.2.label:
+  source: 3hxkkq
+  linted: 1ki5m3
+  text: 端口不对
+read-the-error/explorable1.results.0.text:
+  source: sjqtsc
+  linted: wx1kfh
+  text: '**只有遭到拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
 nodes-pods-and-services:
   source: yzex3s
   linted: 7w92xf
@@ -275,21 +399,21 @@ nodes-pods-and-services:
 
     有些网络插件不使用 Pod CIDR，比如 Calico 和 AWS 的默认插件，这时要检查插件自己的地址池。
 nodes-pods-and-services/explorable1.title:
-  source: t1njbe
-  linted: pkokkx
-  text: 每个地址从哪里来
+  source: nq4h60
+  linted: 0i1u8k
+  text: 集群有三个网段，分别用于 Pod、Service 和节点
 nodes-pods-and-services/explorable1.caption:
   source: v1u0jh
   linted: 39neup
   text: 每个节点有一个自己的地址，还有一个供 Pod 使用的网段。
 nodes-pods-and-services/explorable1.alt:
-  source: ubq1wn
-  linted: 1egt3u
+  source: n1d4ir
+  linted: gweh7b
   text: 节点从所在网络获得地址，从集群 CIDR 获得 Pod CIDR。Pod 的地址来自节点的 Pod CIDR，Service 的地址来自 Service CIDR。
 nodes-pods-and-services/explorable1.results.0.text:
-  source: 8787z5
-  linted: r255vm
-  text: '**Pod 的地址来自所在节点的网段**。Service 的地址不属于任何节点。'
+  source: c8tdf9
+  linted: 6lszgx
+  text: '**Pod 的地址来自所在节点从集群 CIDR 分到的网段**。Service 的地址不属于任何节点。'
 where-does-a-block-end:
   source: wb9ih9
   linted: 2jji8i
@@ -303,6 +427,30 @@ where-does-a-block-end:
     没有报错，响应的却是另一个服务。节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
 
     [[2]]
+where-does-a-block-end/explorable1.title:
+  source: 74itx3
+  linted: rjm7nf
+  text: 与 Service CIDR 的重叠，要等某个 Service 分到这个地址才会暴露
+where-does-a-block-end/explorable1.caption:
+  source: 9ohkao
+  linted: 9oy5re
+  text: 仓库服务器的地址在 Service CIDR 里，而这个网段没有对应的路由。
+where-does-a-block-end/explorable1.alt:
+  source: kb4k6a
+  linted: bek13g
+  text: 起初，web 能访问 10.96.4.7 上的仓库服务器。Service blog 分到同一个地址后，连接就止步于这个 Service。
+where-does-a-block-end/explorable1.pictures.0.steps.0.label:
+  source: fshxs2
+  linted: w913rb
+  text: 最初几个月
+where-does-a-block-end/explorable1.pictures.0.steps.1.label:
+  source: z1eb65
+  linted: g3tyvm
+  text: 新建了 Service
+where-does-a-block-end/explorable1.results.0.text:
+  source: um7prb
+  linted: qoxjqa
+  text: '**发给仓库的请求被 Service 截走了**，`web` 却看不到任何报错。'
 the-node-that-gets-no-pod-cidr:
   source: wgam87
   linted: tucbo0
@@ -322,6 +470,30 @@ the-node-that-gets-no-pod-cidr:
     这两个网段要在创建集群时指定：使用 `kubeadm init --pod-network-cidr=10.8.0.0/16 --service-cidr=10.9.0.0/16`，或者在 kubeadm 的 `ClusterConfiguration` 里设置 `podSubnet` 和 `serviceSubnet`。
 
     [[1]]
+the-node-that-gets-no-pod-cidr/explorable1.title:
+  source: 724ciq
+  linted: 9qgg02
+  text: 规划网段：不与任何网络重叠，每个节点都有一个 /24
+the-node-that-gets-no-pod-cidr/explorable1.caption:
+  source: 2z7mc9
+  linted: dcsv98
+  text: 标尺上是已被占用的网络，下面的格子是五个节点的 Pod CIDR。
+the-node-that-gets-no-pod-cidr/explorable1.alt:
+  source: asf84t
+  linted: my0383
+  text: 我们的网段与办公网和仓库重叠，Pod CIDR 只够四个节点用。新网段没有重叠，能容纳 256 个节点。
+the-node-that-gets-no-pod-cidr/explorable1.pictures.0.steps.0.label:
+  source: n4wkhk
+  linted: 0up4r8
+  text: 现在的集群
+the-node-that-gets-no-pod-cidr/explorable1.pictures.0.steps.1.label:
+  source: g8aq2p
+  linted: rp195q
+  text: 下一个集群
+the-node-that-gets-no-pod-cidr/explorable1.results.0.text:
+  source: mqpixg
+  linted: s8yyxn
+  text: '**换成其他网络都没用过的网段，`web` 就能访问数据库**，数据库的地址也不用改。'
 troubleshooting:
   source: 9f1oe7
   linted: 5lpdd0

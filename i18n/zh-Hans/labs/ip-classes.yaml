@@ -2533,6 +2533,62 @@ quiz.highest-service-address.explanations.wrong:
   source: xl03vf
   linted: aam8fy
   text: 数一数，除去前缀，第二段还有几位可变。别忘了网段的第一个值也算在内。
+quiz.host-route.stem:
+  source: q7jpwc
+  linted: 7xtanz
+  text: 加了一条路由后，`worker-1` 能访问办公网的打印机了。为什么它上面的 Pod `app` 还是不行？
+quiz.host-route.options.longer:
+  source: l566hj
+  linted: h6kvpn
+  text: 节点上通往 Pod 的 /24 优先于新路由
+quiz.host-route.options.own:
+  source: nheqo1
+  linted: 3493p4
+  text: Pod 认为这个地址在自己的链路上
+quiz.host-route.options.cache:
+  source: ml6jix
+  linted: 5exi5c
+  text: Pod 要重启之后才能看到新路由
+quiz.host-route.explanations.longer:
+  source: sevdhc
+  linted: ze7wep
+  text: /32 是最长的前缀，所以在节点上它优先。节点自己能连上，就是这个原因。
+quiz.host-route.explanations.own:
+  source: azuqq5
+  linted: n7xitl
+  text: Pod 有自己的路由。按这些路由，打印机是它的邻居，所以 Pod 根本不会请节点转发数据包。
+quiz.host-route.explanations.cache:
+  source: ml87z3
+  linted: q3ihis
+  text: Pod 不会复制节点的路由。新的 Pod 仍在同一个子网里，照样会失败。
+quiz.refused.stem:
+  source: 11j7iq
+  linted: ngj3d6
+  text: Pod `app` 连不上办公网里的一台服务器。最可能的原因是什么？
+quiz.refused.options.overlap:
+  source: 4r8arw
+  linted: nfnqty
+  text: 这个地址在某个 Pod CIDR 里
+quiz.refused.options.dropped:
+  source: 2hg9fy
+  linted: n6384l
+  text: 防火墙丢弃了数据包
+quiz.refused.options.port:
+  source: h75jmc
+  linted: gs8k5s
+  text: 服务器监听的是另一个端口
+quiz.refused.explanations.overlap:
+  source: u3ccr9
+  linted: t4rl21
+  text: 那样的话，集群会在自己的 Pod 里找这个地址，并报告 `No route to host`。
+quiz.refused.explanations.dropped:
+  source: 62mynx
+  linted: 06noea
+  text: 数据包被丢弃就不会有任何应答，连接会以超时告终。
+quiz.refused.explanations.port:
+  source: e7e38q
+  linted: pt21k7
+  text: 拒绝也是一种应答，说明数据包到了。主机是在的，只是这个端口上没有进程接受连接。
 misconceptions.127-is-ordinary.belief:
   source: p4pl24
   linted: zbl1gp

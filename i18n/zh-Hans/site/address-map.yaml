@@ -62,6 +62,58 @@ podRanges:
   source: njodbo
   linted: cgbqq7
   text: 各节点留给 Pod 的地址
+nodes:
+  source: j7x7yu
+  linted: 5906pb
+  text: 节点
+cidr.pods:
+  source: rzq8wx
+  linted: sxi6bz
+  text: 集群 CIDR
+cidr.services:
+  source: p8uus3
+  linted: o8jl1f
+  text: Service CIDR
+cidr.nodes:
+  source: fwk7nc
+  linted: a56wfa
+  text: 节点网络
+outcome.class:
+  source: ulbt15
+  linted: tv9ley
+  text: '{letter} 类：网络位 {bits} 位'
+outcome.addresses:
+  source: hwoirk
+  linted: 5dyu0z
+  text: '{count} 个地址'
+outcome.replied:
+  source: ygf5rz
+  linted: 9ncujm
+  text: '{names} 有应答'
+outcome.loop:
+  source: 0ogdj2
+  linted: cqmjg6
+  text: 只有发送方自己
+outcome.lost:
+  source: nye0kp
+  linted: e3nl3r
+  text: 没有应答
+outcome.caught:
+  source: 265suf
+  linted: 0fvuau
+  text: 应答来自 Service {name}
+outcome.byRoute:
+  source: 6fwhet
+  linted: 1rh8x7
+  text: '{route}：{outcome}'
+outcome.overlap:
+  source: 1opvtf
+  linted: njvuf7
+  text: 有重叠，可容纳 {nodes} 个节点
+outcome.apart:
+  source: 63441d
+  linted: jjlrh2
+  text: 无重叠，可容纳 {nodes} 个节点
 pool:
   source: 000obq
   linted: nykh4f

@@ -6,10 +6,6 @@ blocks:
   source: isq7vb
   linted: 0kuvgw
   text: '{count} 个网段'
-addresses:
-  source: 84xm1n
-  linted: 5dyu0z
-  text: '{count} 个地址'
 podsEach:
   source: 91ybee
   linted: nrwq1s
@@ -18,26 +14,6 @@ podsOn:
   source: nk26xq
   linted: 6waukx
   text: '{node} 上的 Pod'
-fixed:
-  source: z71q24
-  linted: dbjsme
-  text: '{count} 位固定'
-free:
-  source: ouul9y
-  linted: vqkwrh
-  text: '{count} 位可变'
-pods:
-  source: gs85zb
-  linted: 0e1nnd
-  text: Pod
-nodes:
-  source: rhxcpr
-  linted: '158735'
-  text: 节点
-services:
-  source: y653ci
-  linted: 5y0l2q
-  text: Service
 to:
   source: 58nm0n
   linted: c4yykx

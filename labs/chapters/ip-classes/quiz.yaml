@@ -14,6 +14,13 @@ first-of-b:
   unit: count
   right: 128
   misconceptions: [[127, 127-is-ordinary]]
+  section: classes-are-history
+  run:
+    setup: [ssh worker-1 ip link add lan type dummy]
+    steps:
+      - "echo $((2#10000000)) # the bits 10, and six zeros"
+      - ssh worker-1 'ifconfig lan 128.0.0.1; ifconfig lan' | grep -o 'netmask [0-9.]*'
+    marks: ['^(\d+)$']
 
 broadcast:
   claims: [000-102]
@@ -30,6 +37,12 @@ multicast:
   options: [world, router, segment]
   right: segment
   misconceptions: { world: broadcast-is-world-wide, router: default-route-wins }
+  section: link-local
+  run:
+    cluster: { workers: 3, outside: [{ name: database, ip: 10.245.0.80, ports: [5432] }] }
+    setup: [for node in worker-2 worker-3; do ssh $node sysctl -w net.ipv4.icmp_echo_ignore_broadcasts=0; done]
+    steps: [ssh worker-1 ping -c 2 -I eth0 224.0.0.1 | grep icmp_seq=1]
+    marks: [from 192.168.64.4, from 192.168.64.5]
 
 metadata:
   claims: [000-108, 000-109]
@@ -57,6 +70,12 @@ hosts:
       unit: count
       right: 1022
       misconceptions: [[1024, every-address-is-a-host], [1023, every-address-is-a-host], [22, class-decides]]
+  section: networks-masks-and-cidr
+  run:
+    steps:
+      - "echo addresses: $((2 ** (32 - <<prefix>>)))"
+      - "echo hosts: $((2 ** (32 - <<prefix>>) - 2)) # without the first and the last"
+    marks: ['^hosts: (\d+)$']
 
 longest-prefix:
   kind: predict-run
@@ -90,6 +109,12 @@ past-the-twelve:
   options: [public, private, shared]
   right: public
   misconceptions: { private: 172-is-private, shared: three-private-ranges }
+  section: private-addresses
+  run:
+    setup: [ssh worker-1 ip route add 172.16.0.0/12 via 192.168.64.12]
+    steps:
+      [ssh worker-1 ip route | grep 172, ssh worker-1 ip route get 172.31.0.1, ssh worker-1 ip route get 172.32.0.1]
+    marks: [172.31.0.1 via 192.168.64.12, "172.32.0.1 via 192.168.64.1 "]
 
 loopback-of-a-pod:
   kind: predict-run
@@ -98,6 +123,11 @@ loopback-of-a-pod:
   options: [node, pod, cluster]
   right: pod
   misconceptions: { node: loopback-is-the-node, cluster: loopback-is-the-node }
+  section: special-addresses
+  run:
+    setup: [kubectl run web --image=nginx:1.27, kubectl run side --image=busybox:1.37 -- sleep 3600, sleep 8]
+    steps: [kubectl exec side -- ip route get 127.0.0.1, kubectl exec side -- nc -zv -w 5 localhost 80]
+    marks: [dev lo, Connection refused]
 
 overlap:
   kind: predict-run
@@ -346,3 +376,30 @@ highest-service-address:
       { "10.<<second>>.": "10.111.", "spec:": "spec:\n  type: LoadBalancer" },
       { "10.<<second>>.": "10.111.", "port: 80": "port: 80, protocol: UDP" },
     ]
+
+host-route:
+  source: https://www.rfc-editor.org/rfc/rfc4632
+  options: [longer, own, cache]
+  right: own
+  section: plan-a-clusters-addresses
+  run:
+    cluster: { outside: [{ name: printer, ip: 10.244.0.31, ports: [631] }] }
+    setup: [kubectl run app --image=busybox:1.37 -- sleep 3600, sleep 5]
+    given:
+      - ssh worker-1 ip route add 10.244.0.31/32 via 192.168.64.1
+      - ssh worker-1 nc -zv -w 5 10.244.0.31 631
+      - kubectl exec app -- nc -zv -w 5 10.244.0.31 631
+    steps: [kubectl exec app -- ip route]
+    marks: [10.244.0.0/24 dev eth0]
+
+refused:
+  source: https://www.rfc-editor.org/rfc/rfc9293
+  options: [overlap, dropped, port]
+  right: port
+  section: read-the-error
+  run:
+    cluster: { outside: [{ name: cache, ip: 10.245.3.12, ports: [6380] }] }
+    setup: [kubectl run app --image=busybox:1.37 -- sleep 3600, sleep 5]
+    given: [kubectl exec app -- nc -zv -w 5 10.245.3.12 6379]
+    steps: [kubectl exec app -- nc -zv -w 5 10.245.3.12 6380]
+    marks: [open]

@@ -42,7 +42,6 @@ import { pagingReader } from "./monitoring/paging/reader.ts";
 import { placementReader } from "./scheduling/placement/reader.ts";
 import { plugboardReader } from "./network/plugboard/reader.ts";
 import { poolReader } from "./addresses/pool/reader.ts";
-import { prefixReader } from "./addresses/prefix/reader.ts";
 import { privilegesReader } from "./security/privileges/reader.ts";
 import { probesReader } from "./pods/probes/reader.ts";
 import { protectionReader } from "./security/protection/reader.ts";
@@ -53,7 +52,6 @@ import { queriesReader } from "./monitoring/queries/reader.ts";
 import { queuesReader } from "./traffic/queues/reader.ts";
 import { quorumReader } from "./control-plane/quorum/reader.ts";
 import { raftReader } from "./control-plane/raft/reader.ts";
-import { rangesReader } from "./addresses/ranges/reader.ts";
 import { rankingReader } from "./scheduling/ranking/reader.ts";
 import { reachReader } from "./security/reach/reader.ts";
 import { reconcileReader } from "./control-plane/reconcile/reader.ts";
@@ -131,7 +129,6 @@ export const READERS: Readonly<Record<string, object>> = {
   placement: placementReader,
   plugboard: plugboardReader,
   pool: poolReader,
-  prefix: prefixReader,
   privileges: privilegesReader,
   probes: probesReader,
   protection: protectionReader,
@@ -142,7 +139,6 @@ export const READERS: Readonly<Record<string, object>> = {
   queues: queuesReader,
   quorum: quorumReader,
   raft: raftReader,
-  ranges: rangesReader,
   ranking: rankingReader,
   reach: reachReader,
   reconcile: reconcileReader,

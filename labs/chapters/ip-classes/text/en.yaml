@@ -282,6 +282,26 @@ quiz:
     explanations:
       right: A /12 leaves four bits of the second number free. That makes 16 values, from 96 to 111.
       wrong: Count how many bits of the second number the prefix leaves free. The first value of the block counts too.
+  host-route:
+    stem: With a new route, `worker-1` reaches the office's printer. Why does its Pod `app` still fail?
+    options:
+      longer: The node's /24 for its Pods beats the new route
+      own: The Pod expects that address on its own link
+      cache: The Pod sees the new route only after a restart
+    explanations:
+      longer: A /32 is the longest prefix, so on the node it wins. That is why the node's own connection works.
+      own: The Pod has routes of its own. By those, the printer is a neighbor, so the Pod never asks the node to forward the packet.
+      cache: A Pod does not copy its node's routes. A new one would get the same subnet, and fail in the same way.
+  refused:
+    stem: The Pod `app` cannot connect to a server in the office. What is the most likely cause?
+    options:
+      overlap: A Pod CIDR contains the address
+      dropped: A firewall drops the packets
+      port: The server listens on another port
+    explanations:
+      overlap: The cluster would then look for the address among its Pods, and report `No route to host`.
+      dropped: Dropped packets get no reply at all, so the attempt would end in a timeout.
+      port: A refusal is a reply, so the packets arrive. The host is there, but nothing accepts connections on that port.
 
 misconceptions:
   127-is-ordinary:

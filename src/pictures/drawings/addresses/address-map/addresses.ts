@@ -26,7 +26,7 @@ export const CLASSES: readonly AddressClass[] = [
 }));
 
 export function isRoute({ kind }: Range): boolean {
-  return kind === "route" || kind === "defaultRoute";
+  return kind === "entry" || kind === "route" || kind === "defaultRoute";
 }
 
 /** Whether a range conflicts with another one. A route never does, because routes may overlap. */

@@ -10,8 +10,8 @@ import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { includes } from "./addresses.ts";
 import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
-import { type PlacedBlock, ROUTER_WIDTH, xOf } from "./layout.ts";
-import { type Cable as CableFacts, type Goal, type Host, isCramped, REVEAL } from "./model.ts";
+import { type PlacedBlock, placeEntries, ROUTER_WIDTH, xOf } from "./layout.ts";
+import { type Cable as CableFacts, type Goal, type Host, isCramped, type Range, REVEAL } from "./model.ts";
 import { moodsOf } from "./moods.ts";
 
 const CABLE = { y: 34, width: 12, labelY: 9, dropMin: 14, lostLane: 8 };
@@ -24,6 +24,7 @@ interface Props {
   readonly cable: CableFacts;
   readonly box: Box;
   readonly blocks: readonly PlacedBlock[];
+  readonly ranges: readonly Range[];
   readonly share: number;
   readonly goals: readonly Goal[];
   readonly isWon: boolean;
@@ -35,7 +36,7 @@ export interface PlacedHost extends Host, Point {
   readonly lines: readonly string[];
 }
 
-export function CableScene({ cable, box, blocks, share, goals, isWon }: Props): ReactNode {
+export function CableScene({ cable, box, blocks, ranges, share, goals, isWon }: Props): ReactNode {
   const { hosts, router } = placeHosts(cable.hosts, box, goals);
   const [sender] = hosts;
   if (sender === undefined) return null;
@@ -76,6 +77,7 @@ export function CableScene({ cable, box, blocks, share, goals, isWon }: Props): 
             <Packets key={host.x} points={pathTo(onCable(host.x), host)} share={travel} />
           ),
       )}
+      {cable.isLoop && <Packets points={loopAt(sender)} share={travel} />}
       <Icon kind="router" {...router} ink={INK.quiet} />
       <Label x={router.x} y={CABLE.labelY} ink={INK.quiet}>
         {addressMapText.router()}
@@ -92,7 +94,7 @@ export function CableScene({ cable, box, blocks, share, goals, isWon }: Props): 
         </Label>
       )}
       {blocks.map((block) => (
-        <Threads key={block.cidr} block={block} hosts={hosts} moods={moods} />
+        <Threads key={block.cidr} block={block} hosts={hosts} moods={moods} entries={placeEntries(block, ranges)} />
       ))}
       {hosts.map((host, place) => (
         <g key={host.x}>
@@ -107,6 +109,17 @@ export function CableScene({ cable, box, blocks, share, goals, isWon }: Props): 
       ))}
     </>
   );
+}
+
+/** A way that leaves a host on its right, and returns to it. */
+function loopAt({ x, y, scale }: PlacedHost): readonly Point[] {
+  const reach = HOST_RADIUS * scale;
+  return [
+    [0, -0.6],
+    [2.2, -0.6],
+    [2.2, 0.6],
+    [0, 0.6],
+  ].map(([across = 0, down = 0]) => ({ x: x + across * reach, y: y + down * reach }));
 }
 
 function namesOf({ name, icon, isExternal }: Host): readonly string[] {
@@ -158,9 +171,11 @@ interface ThreadsProps {
   readonly block: PlacedBlock;
   readonly hosts: readonly PlacedHost[];
   readonly moods: readonly Mood[];
+  /** A thread ends on the topmost of these that has its address. */
+  readonly entries: readonly (Range & Box)[];
 }
 
-function Threads({ block, hosts, moods }: ThreadsProps): ReactNode {
+function Threads({ block, hosts, moods, entries }: ThreadsProps): ReactNode {
   const inside = hosts.flatMap((host, index) =>
     host.address && includes(block, host.address.position)
       ? [{ host, mood: moods[index] ?? "waiting", x: xOf(block, host.address.position + 0.5) }]
@@ -172,17 +187,19 @@ function Threads({ block, hosts, moods }: ThreadsProps): ReactNode {
     <>
       {inside.map(({ host, x }) => {
         const top = lineY(host, host.lines.length + 0.6);
+        const tops = entries.filter((entry) => includes(entry, host.address?.position ?? 0)).map((entry) => entry.y);
+        const end = tops.length > 0 ? Math.min(...tops) : y;
         const ink = { idle: INK.act, replied: INK.good, silent: INK.bad }[host.state];
         return (
           <g key={host.x}>
             <path
               className="address-move"
-              d={`M${host.x} ${top}C${host.x} ${y} ${x} ${top} ${x} ${y}`}
+              d={`M${host.x} ${top}C${host.x} ${y} ${x} ${top} ${x} ${end}`}
               fill="none"
               stroke={ink}
               strokeWidth={1.5}
             />
-            <circle className="address-move" cx={x} cy={y} r={5.5} fill={ink} stroke={INK.paper} strokeWidth={1.5} />
+            <circle className="address-move" cx={x} cy={end} r={5.5} fill={ink} stroke={INK.paper} strokeWidth={1.5} />
           </g>
         );
       })}

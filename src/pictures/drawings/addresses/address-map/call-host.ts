@@ -7,13 +7,18 @@ import { worldAfter } from "../../reading/commands.ts";
 import type { Address, AddressMapOptions } from "./model.ts";
 import { findService } from "./read-hosts.ts";
 
+/** A ping, or a connection with the reason why it has failed. */
+export interface Call extends PingTrial {
+  readonly error?: string | undefined;
+}
+
 interface Destination {
   readonly name: string;
   readonly address: Address;
 }
 
 /** Pings a host, or connects to it if the options have a `port`. */
-export function callHost(world: World, options: AddressMapOptions, host: Destination): PingTrial | undefined {
+export function callHost(world: World, options: AddressMapOptions, host: Destination): Call | undefined {
   if (options.port !== undefined) return connectTo(world, options, host);
   const ping = sendPing(world, options, host.address);
   if (ping !== undefined) return ping;
@@ -23,14 +28,19 @@ export function callHost(world: World, options: AddressMapOptions, host: Destina
 }
 
 /** Opens a TCP connection, and reports it like a ping. */
-function connectTo(world: World, options: AddressMapOptions, { name, address }: Destination): PingTrial {
+function connectTo(world: World, options: AddressMapOptions, { name, address }: Destination): Call {
   const sender = senderOf(options);
-  const lines = runOnSender(world, options, `nc -z -w 1 ${address.text} ${options.port}`);
-  if (hasConnectedTo(lines, name))
+  const { lines, stderr, exitCode } = runOnSender(world, options, `nc -zv -w 5 ${address.text} ${options.port}`);
+  const hasArrived = hasConnectedTo(lines, name);
+  if (hasArrived && exitCode === 0)
     return { destination: address.text, route: "", routedBy: sender, responders: [name] };
   // If a Service has the host's address, it has caught the connection.
   const service = findService(world, address);
-  return lostAt(service?.name ?? sender, address);
+  if (service !== undefined) return lostAt(service.name, address);
+  const error = /^nc: (?:.*: )?(.*)/m.exec(stderr)?.[1];
+  // Packets that vanish have left their sender.
+  const wasFiltered = error === "timed out";
+  return { ...lostAt(hasArrived ? name : wasFiltered ? options.node : sender, address), error };
 }
 
 function lostAt(machine: string, destination: Address): PingTrial {
@@ -39,7 +49,7 @@ function lostAt(machine: string, destination: Address): PingTrial {
 
 /** Undefined if no packet was sent. */
 export function sendPing(world: World, options: AddressMapOptions, to: Address): PingTrial | undefined {
-  const [ping] = listPingTrials(runOnSender(world, options, `ping -c 1 -W 1 ${to.text}`), senderOf(options));
+  const [ping] = listPingTrials(runOnSender(world, options, `ping -c 1 -W 1 ${to.text}`).lines, senderOf(options));
   return ping;
 }
 
@@ -47,11 +57,17 @@ function senderOf({ node, pod }: AddressMapOptions): string {
   return pod ?? node;
 }
 
-/** Returns the lines that the command adds to the trace, which is the simulation's log. */
-function runOnSender(world: World, { node, pod }: AddressMapOptions, command: string): readonly TraceLine[] {
+interface Outcome {
+  /** What the command has added to the trace, which is the simulation's log. */
+  readonly lines: readonly TraceLine[];
+  readonly stderr: string;
+  readonly exitCode: number | undefined;
+}
+
+function runOnSender(world: World, { node, pod }: AddressMapOptions, command: string): Outcome {
   const shell = pod === undefined ? `ssh ${node}` : `kubectl exec ${pod} --`;
   const withFreshShell = worldAfter(world);
-  const afterCommand = observe(withFreshShell, `${shell} ${command}`).world;
+  const { world: afterCommand, stderr, exitCode } = observe(withFreshShell, `${shell} ${command}`);
   const lastLineBeforeCommand = world.simulation.trace?.line.id;
-  return trace(afterCommand, lastLineBeforeCommand);
+  return { lines: trace(afterCommand, lastLineBeforeCommand), stderr, exitCode };
 }

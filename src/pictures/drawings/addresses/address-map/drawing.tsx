@@ -5,15 +5,45 @@ import { addressMapText } from "../../../text/address-map.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
 import { WON_STYLE } from "../../kit/shapes/goal.tsx";
+import { stepAt, StepList, stepListHeight } from "../../kit/shapes/step-list.tsx";
 import { CableScene } from "./cable-scene.tsx";
 import { layOut } from "./layout.ts";
-import type { AddressMap } from "./model.ts";
+import { type AddressMap, type AddressMapOptions, REVEAL } from "./model.ts";
+import { outcomeOf } from "./outcome.ts";
 import { ClassBar, describeRange, Ruler } from "./rulers.tsx";
 
 const LevelParts = lazy(async () => ({ default: (await import("./level-parts.tsx")).LevelParts }));
 const HostGoals = lazy(async () => ({ default: (await import("./level-parts.tsx")).HostGoals }));
 
-export function Drawing(props: DrawingProps<AddressMap>): ReactNode {
+export function Drawing(props: DrawingProps<AddressMap, Pick<AddressMapOptions, "steps">>): ReactNode {
+  const { data, options, size } = props;
+  if (data.earlier === undefined) return <OneMap {...props} options={{}} />;
+  const maps = [...data.earlier, data];
+  const steps = maps.map((map, index) => ({ label: options.steps?.[index]?.label ?? "", ...outcomeOf(map) }));
+  const playing = stepAt(maps.length, props.share);
+  const shown = maps[playing.index] ?? data;
+  // A step that sends nothing has its outcome at once.
+  const sendsPackets =
+    shown.scene.kind === "cable" && (shown.scene.isLoop || shown.scene.hosts.some(({ state }) => state !== "idle"));
+  const share = sendsPackets ? playing.share : 1;
+  const height = stepListHeight(maps.length, size.width);
+  return (
+    <>
+      <Svg className="drawing-sheet" width={size.width} height={height} isNarrow aria-hidden>
+        <StepList steps={steps} playing={{ ...playing, share }} width={size.width} />
+      </Svg>
+      <OneMap
+        {...props}
+        data={shown}
+        options={{}}
+        share={share * REVEAL}
+        size={{ ...size, height: size.height - height }}
+      />
+    </>
+  );
+}
+
+function OneMap(props: DrawingProps<AddressMap>): ReactNode {
   const { data, size, share, verdict } = props;
   const { scene, bits, goals } = data;
   const isWon = verdict?.isSolved === true;
@@ -35,7 +65,15 @@ export function Drawing(props: DrawingProps<AddressMap>): ReactNode {
           <Ruler key={block.cidr} block={block} map={data} />
         ))}
         {scene.kind === "cable" && (
-          <CableScene cable={scene} box={box} blocks={blocks} share={share} goals={goals} isWon={isWon} />
+          <CableScene
+            cable={scene}
+            box={box}
+            blocks={blocks}
+            ranges={data.ranges}
+            share={share}
+            goals={goals}
+            isWon={isWon}
+          />
         )}
       </Svg>
     </div>

@@ -3,7 +3,7 @@
 import { type Box, clamp, type Size } from "../../../views/geometry.ts";
 import { LINE } from "../../kit/layout/fit.ts";
 import { includes } from "./addresses.ts";
-import type { AddressMap, AddressBlock, AddressSpan } from "./model.ts";
+import type { AddressMap, AddressBlock, AddressSpan, Range } from "./model.ts";
 
 /** The width of the router and its name. */
 export const ROUTER_WIDTH = 40;
@@ -25,16 +25,19 @@ interface Layout {
 const MARGIN = 8;
 const CROWDED_WEIGHT = 3.4;
 const BLOCK_GAP = 12;
+const TABLE_ROWS = 3;
+const ENTRY_WIDTH_MIN = 14;
 const CABLE_HEIGHT_MIN = 104;
 const OTHER_HEIGHTS_MIN = { listener: 176, classes: 138 };
 /** The rows below the scene: the height of each bar, and the room for labels above and below it. */
 const TIERS = {
   groups: { above: 4, height: 92, below: 0 },
   zoom: { above: 20, height: 34, below: 34 },
+  table: { above: 12, height: 66, below: 34 },
   lowZoom: { above: 12, height: 30, below: 24 },
   classes: { above: 24, height: 24, below: 20 },
   landmarks: { above: 24, height: 24, below: 42 },
-  plan: { above: 22, height: 24, below: 22 },
+  plan: { above: 30, height: 24, below: 22 },
   planWithGoals: { above: 46, height: 24, below: 24 },
   bits: { above: 22, height: 34, below: 24 },
 } as const;
@@ -71,8 +74,12 @@ function chooseTiers(map: AddressMap, height: number): Tiers {
   const groups = scene.kind === "cable" && scene.groups.length > 0 ? TIERS.groups : undefined;
   const plan = map.plan && (map.goals.length > 0 ? TIERS.planWithGoals : TIERS.plan);
   const room = height - heightMinOf(scene) - heightOf(bits) - heightOf(groups) - heightOf(plan);
-  const zoom = hasZoom ? chooseZoomTier({ bits, plan }, room) : undefined;
-  const omitsClasses = (hasZoom && bits !== undefined) || plan !== undefined;
+  const hasTable = map.ranges.some(({ kind }) => kind === "entry");
+  const zoom = hasZoom ? (hasTable ? TIERS.table : chooseZoomTier({ bits, plan }, room)) : undefined;
+  const omitsClasses =
+    (hasZoom && bits !== undefined) ||
+    plan !== undefined ||
+    map.ranges.some(({ kind }) => kind === "entry" || kind === "nodes");
   const classTier = scene.kind === "listener" ? TIERS.landmarks : TIERS.classes;
   return { groups, zoom, classes: omitsClasses ? undefined : ifItFits(classTier, room - heightOf(zoom)), plan, bits };
 }
@@ -101,7 +108,7 @@ function placeBlocks({ zoom, ranges }: AddressMap, ruler: Box, tier: Tier | unde
     ...ruler,
     x: edgeOf(index),
     width: edgeOf(index + 1) - edgeOf(index) - BLOCK_GAP,
-    hasCaption: tier === TIERS.zoom,
+    hasCaption: tier === TIERS.zoom || tier === TIERS.table,
   }));
 }
 
@@ -113,6 +120,26 @@ function heightMinOf(scene: AddressMap["scene"]): number {
 
 function heightOf(tier: Tier | undefined): number {
   return tier === undefined ? 0 : tier.above + tier.height + tier.below;
+}
+
+/** The lines of a routing table that overlap a block lie in rows, with the longest prefix on top. */
+export function placeEntries(block: PlacedBlock, ranges: readonly Range[]): readonly (Range & Box)[] {
+  const entries = ranges.filter(
+    (range) => range.kind === "entry" && (includes(range, block.first) || includes(block, range.first)),
+  );
+  const height = block.height / TABLE_ROWS;
+  return entries.map((entry) => {
+    const shorter = new Set(entries.filter(({ size }) => size > entry.size).map(({ size }) => size)).size;
+    const x = xOf(block, entry.first);
+    const width = Math.max(ENTRY_WIDTH_MIN, xOf(block, entry.first + entry.size) - x);
+    return {
+      ...entry,
+      x: width === ENTRY_WIDTH_MIN ? x - width / 2 : x,
+      y: block.y + block.height - (shorter + 1) * height,
+      width,
+      height,
+    };
+  });
 }
 
 /** Where an address begins on a bar, or the nearer end of the bar. */

@@ -1,4 +1,4 @@
-// The parts that a chapter's figure does not need, and therefore does not load.
+// The parts that a chapter's opening figure does not need, and therefore does not load.
 import type { ReactNode } from "react";
 import type { DrawingProps } from "../../contract.ts";
 import { BitRow } from "./bit-row.tsx";

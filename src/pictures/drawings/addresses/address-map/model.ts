@@ -42,10 +42,14 @@ export interface Range extends AddressSpan {
     | "servicesStart" // Only the first address of the Service CIDR, while the learner must work out its end.
     | "pool" // The addresses that a DHCP server gives out.
     | "taken" // Another network uses them.
+    | "nodes" // The subnet of the nodes' own addresses.
+    | "entry" // A line of a routing table.
     | "route"
     | "defaultRoute";
   /** The node or network that owns it. If this is empty, its kind is its label. */
   readonly name: string;
+  /** Where an `entry` leads: its gateway, or else its interface. */
+  readonly nextHop?: string;
   /** Whether a planned range has addresses that are routed on the internet. */
   readonly isPublic?: boolean;
 }
@@ -53,7 +57,7 @@ export interface Range extends AddressSpan {
 /** A computer, node, Pod or Service in the scene. */
 export interface Host {
   readonly name: string;
-  readonly icon: HostOptions["icon"] | "pod" | "service";
+  readonly icon: HostOptions["icon"] | "pod";
   /** Undefined if it has none, or the learner has yet to find it. */
   readonly address: Address | undefined;
   /** Whether it is drawn beyond the router. */
@@ -72,6 +76,12 @@ export interface Cable {
   readonly hosts: readonly Host[];
   /** The names of the machines at which pings were lost. A loss at one that is not drawn is marked at the router. */
   readonly losses: readonly string[];
+  /** Whether the sender has replied to its own ping. */
+  readonly isLoop: boolean;
+  /** The route that the sender chose for the last ping. */
+  readonly route: string;
+  /** Why the last connection failed, in the words of `nc`. */
+  readonly error: string | undefined;
   /** Whether the drawing marks the host that `isCutOff`. Otherwise the learner has to find that out. */
   readonly revealsCutOff: boolean;
   readonly groups: readonly AddressGroup[];
@@ -142,6 +152,8 @@ export interface AddressMap {
   /** If the learner can drag the end of the prefix, the name of the level's slider that this moves. */
   readonly drag: string | undefined;
   readonly goals: readonly Goal[];
+  /** In a figure with `steps`: the maps that play before this one. */
+  readonly earlier?: readonly AddressMap[];
 }
 
 /** The part of the data that depends on the kind of scene, with the `facts` that a figure's captions can use. */

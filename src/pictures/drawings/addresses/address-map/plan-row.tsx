@@ -73,7 +73,7 @@ export function PlanRow({ plan, ranges, box, goals }: Props): ReactNode {
               fill={INK.paper}
               {...cell}
               rx={4}
-              stroke={first === "none" ? ink : "none"}
+              stroke={first === "none" || size === undefined ? ink : "none"}
               strokeDasharray={first === "none" ? "3 4" : undefined}
             />
             <Text

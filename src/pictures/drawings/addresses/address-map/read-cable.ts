@@ -21,6 +21,7 @@ export function readCable(world: World, options: AddressMapOptions, sight: Sight
   const learnerPings = showsLearnerPing ? readLearnerPings(world, options, sender.name) : NO_LEARNER_PINGS;
   const targets = (options.hosts ?? []).map((host) => readTarget(world, options, host, learnerPings));
   const pings = targets.flatMap((target) => target.pings);
+  const { route = "", error } = pings.at(-1) ?? {};
   const services = listServices(world, options, targets);
 
   // If the task is to plan a cluster's address ranges, the learner's plan is drawn instead of the present ranges.
@@ -30,10 +31,16 @@ export function readCable(world: World, options: AddressMapOptions, sight: Sight
     kind: "cable",
     hosts: [sender, ...services, ...targets.map(({ host }) => host)],
     losses: listLosses(pings),
+    isLoop: pings.some(({ responders }) => responders.includes(sender.name)),
+    route,
+    error,
     // A task about routes names the host that must be cut off, so the drawing may mark it too.
     revealsCutOff: options.ranges === "routes",
     // The broadcast and multicast addresses that the learner can ping.
-    groups: showsLearnerPing ? listGroups([sender, ...targets].map(({ address }) => address)) : [],
+    groups:
+      showsLearnerPing && options.steps === undefined
+        ? listGroups([sender, ...targets].map(({ address }) => address))
+        : [],
     capacity: planned?.capacity ?? capacityOf(sender, options),
   };
   return {
@@ -43,7 +50,7 @@ export function readCable(world: World, options: AddressMapOptions, sight: Sight
     subject: showsLearnerPing ? toAddress(learnerPings.drawn[0]?.destination) : sender.address,
     ranges: [...listTakenRanges(options), ...ownRanges],
     // For a figure's captions: the route that the last ping took, and how many hosts did not reply.
-    facts: { route: pings.at(-1)?.route ?? "", lost: scene.hosts.filter(({ state }) => state === "silent").length },
+    facts: { route, lost: scene.hosts.filter(({ state }) => state === "silent").length },
   };
 }
 
@@ -52,7 +59,9 @@ export function readCable(world: World, options: AddressMapOptions, sight: Sight
  * so a placeholder is drawn until there is one.
  */
 function listServices(world: World, { goals = [] }: AddressMapOptions, targets: readonly Target[]): readonly Host[] {
-  const services = targets.flatMap(({ address }) => findService(world, address) ?? []);
+  const services = targets.flatMap(({ host, address }) =>
+    host.icon === "service" ? [] : (findService(world, address) ?? []),
+  );
   const isWanted = goals.some(({ kind }) => kind === "catch");
   return services.length === 0 && isWanted ? [WANTED_SERVICE] : services;
 }

@@ -14,13 +14,13 @@ const NEAR_AND_IDLE = { isFar: false, state: "idle" } as const;
 export const WANTED_SERVICE: Host = { name: "", icon: "service", address: undefined, ...NEAR_AND_IDLE };
 
 /** Reads the host that sends the pings, which is the option `pod` or else the option `node`. */
-export function readSender(world: World, { node, pod, device, hosts = [] }: AddressMapOptions): Host {
+export function readSender(world: World, { node, pod, device, hosts = [], ranges }: AddressMapOptions): Host {
   if (pod !== undefined) {
     const namespace = listNamespaces(world, node).find(({ owner }) => owner === pod);
     return { name: pod, icon: "pod", address: addressIn(namespace, device), ...NEAR_AND_IDLE };
   }
-  // Unless the lab lists other nodes, the sender's node stands for an office computer, which is drawn as a screen.
-  const isAmongNodes = hosts.some((host) => host.icon === "node");
+  // Unless the lab lists other nodes or draws its routing table, the sender's node stands for an office computer, which is drawn as a screen.
+  const isAmongNodes = ranges === "table" || hosts.some((host) => host.icon === "node");
   const icon = isAmongNodes ? "node" : "screen";
   return { name: node, icon, address: addressIn(rootNamespaceOf(world, node), device), ...NEAR_AND_IDLE };
 }
@@ -49,7 +49,7 @@ export function listNamespaces(world: World, node: string): readonly NetworkName
 }
 
 /** A node's own network namespace has the node's name. */
-function rootNamespaceOf(world: World, node: string): NetworkNamespace | undefined {
+export function rootNamespaceOf(world: World, node: string): NetworkNamespace | undefined {
   return nodeNetwork(world, node).spaces[node];
 }
 

@@ -1,5 +1,5 @@
 // Reads the address ranges that the address-map drawing marks on its rulers of the address space. The option `ranges`
-// chooses a Pod's routes or the Service CIDR. Without it, they are the subnets around the sender, which is the host that
+// chooses routes, or the cluster's ranges. Without it, they are the subnets around the sender, which is the host that
 // sends the pings. A range whose `name` is empty is labeled by its kind.
 import { objectsIn, parseIpv4, type World } from "@workbook/engine";
 import { valuesAt } from "@workbook/labs";
@@ -7,7 +7,7 @@ import { listObjects } from "../../reading/lookup.ts";
 import type { Sight } from "../../reading/sight.ts";
 import type { AddressMapOptions, Host, Range } from "./model.ts";
 import { spanOf } from "./parse.ts";
-import { listNamespaces, type NetworkNamespace, WANTED_SERVICE } from "./read-hosts.ts";
+import { findAddress, listNamespaces, type NetworkNamespace, rootNamespaceOf, WANTED_SERVICE } from "./read-hosts.ts";
 
 /** The ranges of other networks, which the lab lists by name. */
 export function listTakenRanges({ networks = {} }: AddressMapOptions): readonly Range[] {
@@ -22,9 +22,31 @@ export function listOwnRanges(
   sight: Sight,
 ): readonly Range[] {
   const namespaces = listNamespaces(world, options.node);
-  if (options.ranges === "routes") return listRoutes(namespaces.find(({ owner }) => owner === options.pod));
+  const own =
+    options.pod === undefined
+      ? rootNamespaceOf(world, options.node)
+      : namespaces.find(({ owner }) => owner === options.pod);
+  if (options.ranges === "routes") return listRoutes(own);
   if (options.ranges === "services") return listKnownServiceRanges(world, services, sight);
-  return listSubnets(world, namespaces, sender);
+  if (options.ranges === "table") return listEntries(own);
+  if (options.ranges === "cluster")
+    return [...listPodCidrs(world), ...listServiceCidrs(world), ...listNodeSubnets(world, options)];
+  return listSubnets(world, namespaces, sender, options);
+}
+
+/** Each route is named as `ip route` prints it. */
+function listEntries(namespace: NetworkNamespace | undefined): readonly Range[] {
+  return Object.values(namespace?.routes ?? {}).map(({ to, via, device }) => ({
+    kind: "entry",
+    name: to === "0.0.0.0/0" ? "default" : to,
+    nextHop: via === undefined ? `dev ${device}` : `via ${via}`,
+    ...spanOf(to),
+  }));
+}
+
+function listNodeSubnets(world: World, options: AddressMapOptions): readonly Range[] {
+  const address = findAddress(world, options, { name: options.node, icon: "node" });
+  return address ? [{ kind: "nodes", name: "", ...spanOf(`${address.text}/${address.prefixLength}`) }] : [];
 }
 
 /** Shows as much of the Service CIDR as the learner may know. */
@@ -52,13 +74,24 @@ function listServiceCidrs(world: World): readonly Range[] {
 }
 
 /** If the sender is drawn as a node, the nodes' Pod CIDRs. Otherwise a DHCP server's pools, or the sender's own subnet. */
-function listSubnets(world: World, namespaces: readonly NetworkNamespace[], sender: Host): readonly Range[] {
+function listSubnets(
+  world: World,
+  namespaces: readonly NetworkNamespace[],
+  sender: Host,
+  { podsMin }: AddressMapOptions,
+): readonly Range[] {
   const { icon, address } = sender;
   if (icon === "node") return listPodCidrs(world);
   const pools = listDhcpPools(namespaces);
   if (pools.length > 0) return pools;
   if (address === undefined) return [];
-  return [{ kind: icon === "pod" ? "pods" : "subnet", name: "", ...spanOf(`${address.text}/${address.prefixLength}`) }];
+  return [
+    {
+      kind: icon === "pod" && podsMin !== undefined ? "pods" : "subnet",
+      name: "",
+      ...spanOf(`${address.text}/${address.prefixLength}`),
+    },
+  ];
 }
 
 function listPodCidrs(world: World): readonly Range[] {

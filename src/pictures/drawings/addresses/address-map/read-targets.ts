@@ -3,7 +3,7 @@
 // A host with the option `unknown` has an address that the learner must discover, by a broadcast ping.
 import { trace, type World } from "@workbook/engine";
 import { listPingTrials, type PingTrial } from "@workbook/labs";
-import { callHost, sendPing } from "./call-host.ts";
+import { type Call, callHost, sendPing } from "./call-host.ts";
 import type { Address, AddressMapOptions, Host, HostOptions } from "./model.ts";
 import { findAddress } from "./read-hosts.ts";
 
@@ -12,7 +12,7 @@ export interface Target {
   /** Its real address, even while the drawing hides it. */
   readonly address: Address | undefined;
   /** The pings that decide whether it has replied. */
-  readonly pings: readonly PingTrial[];
+  readonly pings: readonly Call[];
 }
 
 interface LearnerPings {
@@ -46,7 +46,7 @@ export function readTarget(world: World, options: AddressMapOptions, host: HostO
   const { name, icon, unknown: mustBeDiscovered = false, far: isFar = false, cutOff: isCutOff = false } = host;
   const address = findAddress(world, options, host);
   // Another node is drawn only for its addresses, and is not pinged.
-  const isPingedHere = options.scene !== "latest-ping" && icon !== "node";
+  const isPingedHere = options.scene !== "latest-ping" && icon !== "node" && host.idle !== true;
   const ownPing = isPingedHere && address !== undefined ? callHost(world, options, { name, address }) : undefined;
   const pings = ownPing === undefined ? learner.drawn : [ownPing];
   const state = stateOf({ hasReply: hasReplied(host, pings), isReplyExpected: isPingedHere || mustBeDiscovered });

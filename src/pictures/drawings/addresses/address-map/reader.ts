@@ -3,9 +3,10 @@
 // `listener`, the address on which a server listens.
 import { parseCidr, type World } from "@workbook/engine";
 import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
-import type { PictureResult, Reader } from "../../contract.ts";
+import type { PictureResult, Reader, Run } from "../../contract.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
+import { worldsBetweenCommands } from "../../reading/scenes.ts";
 import type { Sight } from "../../reading/sight.ts";
 import { CLASSES, overlapsAnother } from "./addresses.ts";
 import {
@@ -22,8 +23,7 @@ import { readClasses } from "./read-classes.ts";
 import { readListener } from "./read-listener.ts";
 
 export const addressMapReader: Reader<"address-map", AddressMap> = {
-  // Reading runs commands, which is slow, so the result is reused until the cluster changes.
-  read: (run, options) => untilChanged(run, options, ({ world, sight }) => readMap(world, options, sight)),
+  read: readRun,
   showsTrouble,
   measures: (map) => [countSuccesses(map)],
 };
@@ -40,6 +40,16 @@ const SCENE_READERS: Readonly<
   classes: readClasses,
   listener: readListener,
 };
+
+function readRun(run: Run, options: AddressMapOptions): PictureResult<AddressMap> {
+  const { steps } = options;
+  // Reading runs commands, which is slow, so the result is reused until the cluster changes.
+  if (steps === undefined) return untilChanged(run, options, ({ world, sight }) => readMap(world, options, sight));
+  const worlds = worldsBetweenCommands(run);
+  const maps = steps.map((step, index) => readMap(worlds[index] ?? run.world, { ...options, ...step }, run.sight));
+  const { data, facts = {} } = maps.at(-1) ?? readMap(run.world, options, run.sight);
+  return { data: { ...data, earlier: maps.slice(0, -1).map((map) => map.data) }, facts };
+}
 
 function readMap(world: World, options: AddressMapOptions, sight: Sight): PictureResult<AddressMap> {
   const { facts = {}, ...reading } = SCENE_READERS[options.scene](world, options, sight);

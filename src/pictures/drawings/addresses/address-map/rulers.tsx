@@ -6,7 +6,7 @@ import { widthOf } from "../../kit/layout/fit.ts";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { ALL_ADDRESSES, classAt, CLASSES, includes, isRoute, octetsOf, overlapsAnother } from "./addresses.ts";
-import { type PlacedBlock, xOf } from "./layout.ts";
+import { type PlacedBlock, placeEntries, xOf } from "./layout.ts";
 import type { AddressMap, Range } from "./model.ts";
 
 /** Distances below a bar. */
@@ -18,6 +18,7 @@ const RANGE_WIDTH_MIN = 4;
 /** A narrower range is filled solid, or it would be hard to see. */
 const TINTED_WIDTH_MIN = 16;
 const TICK_GAP = 6;
+const ENTRY_TEXT_SHARE = 0.9;
 const PRIVATE = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
 
 interface ClassBarProps {
@@ -116,8 +117,11 @@ export function Ruler({ block, map }: { readonly block: PlacedBlock; readonly ma
     <>
       <rect className="sheet-tray" x={x} y={y} width={width} height={height} rx={4} />
       <path d={lines.join("")} stroke="var(--line)" />
-      {ranges.map((range, index) => (
-        <RangeBar key={index} block={block} range={range} map={map} />
+      {ranges.map(
+        (range, index) => range.kind !== "entry" && <RangeBar key={index} block={block} range={range} map={map} />,
+      )}
+      {placeEntries(block, ranges).map((entry) => (
+        <Entry key={entry.name} {...entry} block={block} />
       ))}
       {Array.from({ length: ticks }, (_, index) => first + (index * size) / ticks).map((position) => (
         <g key={position}>
@@ -134,12 +138,30 @@ export function Ruler({ block, map }: { readonly block: PlacedBlock; readonly ma
   );
 }
 
-function captionsOf(block: PlacedBlock, { ranges, hidesPrefixes }: AddressMap): readonly string[] {
+/** A line of a routing table. One that is too narrow has its text on its right. */
+function Entry({ name, nextHop, block, x, y, width, height }: Range & Box & { readonly block: Box }): ReactNode {
+  const end = block.x + block.width;
+  const isBeside = widthOf(name, "bold") > width;
+  const label = isBeside
+    ? ({ x: x + width + TICK_GAP, anchor: "start", room: end - x - width - TICK_GAP } as const)
+    : ({ x: x + width - TICK_GAP, anchor: "end", room: width * ENTRY_TEXT_SHARE } as const);
+  return (
+    <g color={name === "default" ? INK.quiet : INK.act}>
+      <rect className="sheet-tint" x={x} y={y} width={width} height={height - 1} rx={4} stroke="currentColor" />
+      <Text {...label} y={y + height / 2} text={[`${name} ${nextHop}`, name]} font="bold" />
+    </g>
+  );
+}
+
+function captionsOf(block: PlacedBlock, { ranges, hidesPrefixes, plan }: AddressMap): readonly string[] {
   const { cidr, first, prefixLength } = block;
   const shown = hidesPrefixes ? endsOf(block) : cidr;
   if (PRIVATE.includes(cidr)) return [addressMapText.private({ cidr: shown }), shown];
   if (cidr === "169.254.0.0/16") return [addressMapText.linkLocal()];
-  if (ranges.some((range) => range.kind === "pods" && includes(block, range.first)))
+  const own = ranges.find((range) => includes(block, range.first))?.kind;
+  if (ranges.some(({ kind }) => kind === "nodes") && (own === "pods" || own === "services" || own === "nodes"))
+    return [`${addressMapText[`cidr.${own}`]()} ${cidr}`, addressMapText[`cidr.${own}`](), addressMapText[own]()];
+  if (plan === undefined && ranges.some((range) => range.kind === "pods" && includes(block, range.first)))
     return [addressMapText.podRanges()];
   return prefixLength < 24 ? [] : [`${octetsOf(first).slice(0, 3).join(".")}.x`];
 }
@@ -157,7 +179,7 @@ function endsOf({ first, size, prefixLength }: PlacedBlock): string {
 export function inkOf(range: Range, ranges: readonly Range[]): string {
   if (range.isPublic === true || overlapsAnother(range, ranges)) return INK.bad;
   if (range.kind.startsWith("services")) return "var(--sheet-teal)";
-  return range.kind === "taken" ? INK.quiet : INK.act;
+  return range.kind === "taken" || range.kind === "nodes" ? INK.quiet : INK.act;
 }
 
 interface RangeProps {
@@ -210,7 +232,7 @@ function RangeBar({ block, range, map: { ranges, plan } }: RangeProps): ReactNod
 }
 
 function nameOf({ kind, name }: Range): string {
-  if (kind === "taken") return name;
+  if (kind === "taken" || kind === "entry") return name;
   return name === "" ? addressMapText[kind]() : addressMapText.podsOn({ name });
 }
 

@@ -74,11 +74,11 @@ interface DividerProps {
   readonly slider: Slider | undefined;
   readonly width: number;
   /** The share of the knob that is to the left of the divider. */
-  readonly align?: number;
+  readonly align: number;
 }
 
 /** The end of a prefix. It belongs in the sheet's `controls`. */
-export function Divider({ slider, width, align = 0.5 }: DividerProps): ReactNode {
+export function Divider({ slider, width, align }: DividerProps): ReactNode {
   if (slider === undefined) return null;
   const bitAt = (x: number): number => ADDRESS_BITS - (width - x) / bitWidthIn(width);
   return (

@@ -44,7 +44,7 @@ export function blocksOf({ execution: { world } }: RecordedRun): PictureResult<B
   const unassigned = nodes.filter(({ block }) => block === undefined).length;
   return {
     data: { cluster: blockOf(clusterCidr), nodeMask, podsPerNode, nodes },
-    facts: { blocks: plan?.nodeBlocks ?? 0, podsPerNode, unassigned, addresses: nodes[0]?.block?.size ?? 0 },
+    facts: { blocks: plan?.nodeBlocks ?? 0, podsPerNode, unassigned },
     reveal: REVEAL,
   };
 }

@@ -7,7 +7,8 @@ import { Text } from "./text.tsx";
 export interface ListedStep {
   readonly label: string;
   readonly outcome: string;
-  readonly isGood: boolean;
+  /** Undefined for an outcome that is neither good nor bad. */
+  readonly isGood?: boolean;
 }
 
 interface Playing {
@@ -71,8 +72,8 @@ export function StepList({ steps, playing, width }: Props): ReactNode {
           <Text
             {...outcomePlace}
             anchor="start"
-            text={`${isGood ? "✓" : "✕"} ${outcome}`}
-            ink={isGood ? INK.good : INK.bad}
+            text={isGood === undefined ? outcome : `${isGood ? "✓" : "✕"} ${outcome}`}
+            ink={isGood === undefined ? INK.plain : isGood ? INK.good : INK.bad}
           />
         )}
       </g>
