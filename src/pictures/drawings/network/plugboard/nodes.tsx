@@ -27,8 +27,9 @@ const DISPLACED = { home: { x: -110, y: 17 }, away: { x: 0, y: 46 } };
 export function Nodes({ board, layout, children }: PlugboardScene & { readonly children?: ReactNode }): ReactNode {
   const { rows, spines, signs, trays, router, show, isFlat } = layout;
   // The bridge's label moves into its bar where a signpost would cover it.
-  const labelEnd = show.includes("parts") ? BRIDGE.labelEndWithAddress : BRIDGE.labelEnd;
-  const drop = show.includes("routes") && signs.home - SIGN.room / 2 < labelEnd ? 0 : BRIDGE.labelDrop;
+  const labelRoom = show.includes("routes") ? signs.home - SIGN.room / 2 : Infinity;
+  const drop = labelRoom < BRIDGE.labelEnd ? 0 : BRIDGE.labelDrop;
+  const showsGateway = show.includes("parts") && labelRoom >= BRIDGE.labelEndWithAddress;
   const link = [...vertical(spines.home, rows.bridge, rows.link), ...vertical(spines.away, rows.link, rows.bridge)];
   return (
     <>
@@ -50,7 +51,7 @@ export function Nodes({ board, layout, children }: PlugboardScene & { readonly c
       ))}
       {!isFlat && board.junction === undefined && board.nodes.home.hasBridge && (
         <Label x={2 * BRIDGE.inset} y={rows.bridge + drop} anchor="start" ink={INK.cable}>
-          {placesText.bridge()} {show.includes("parts") ? board.nodes.home.gateway : ""}
+          {placesText.bridge()} {showsGateway ? board.nodes.home.gateway : ""}
         </Label>
       )}
     </>
