@@ -206,7 +206,7 @@ test(
   "Address, as a figure in a chapter: it follows what is typed without an engine, and explains a mistake",
   AXE,
   async ({ page }) => {
-    await page.goto("/ip-classes/");
+    await page.goto("/addressing/");
     const view = page.locator("figure.view-figure .address").first();
     await view.evaluate((element) => element.scrollIntoView({ behavior: "instant" }));
     // What is typed before the page's script has taken the figure over has no effect.

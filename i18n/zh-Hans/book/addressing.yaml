@@ -106,6 +106,14 @@ configure-a-small-network/View1.alt:
   source: dem5wy
   linted: 32aan3
   text: ping 从主机 laptop 出发，经过路由器 gateway，到达主机 printer。
+configure-a-small-network/View2.caption:
+  source: ggrsvu
+  linted: 1vjs6t
+  text: 你可以输入其他网段，验证自己算得对不对。
+configure-a-small-network/View2.alt:
+  source: fcsqy5
+  linted: 11o6h7
+  text: 172.16.0.0/12 的二进制位、掩码和地址范围，其中包含 172.20.5.9。
 when-the-mask-is-wrong:
   source: ia5any
   linted: meucu1

@@ -80,7 +80,7 @@ export function PlanRow({ plan, ranges, box, goals }: Props): ReactNode {
               x={cell.x + cell.width / 2}
               y={box.y + box.height / 2}
               text={labelsOf(first)}
-              room={cell.width}
+              room={cell.width - GAP}
               ink={INK.plain}
             />
           </g>
@@ -98,7 +98,7 @@ export function PlanRow({ plan, ranges, box, goals }: Props): ReactNode {
 }
 
 function labelsOf(first: Plan["nodes"][number]): readonly string[] {
-  if (first === "none") return [addressMapText.noBlock()];
+  if (first === "none") return [addressMapText.noBlock(), "✕"];
   if (first === "more") return ["…"];
   const third = octetsOf(first)[2];
   return [`.${third}.0/24`, `.${third}`];
