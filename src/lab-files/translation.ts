@@ -18,7 +18,7 @@ import { type InterviewTexts, interviewTextsIn } from "./interview.ts";
 
 /** Every catalog but those that only the site uses, the exams' curricula and the contents. */
 const CATALOG_GROUPS =
-  /^(?:grader\/|engine\/|cli\/|site\/(?:own-files|quiz-verdict|year-story|journey|time-lanes|vitals|level|loop|refusal|punctuation)$|competencies$|contents$)/;
+  /^(?:grader\/|engine\/|cli\/|site\/(?:own-files|quiz-verdict|year-story|journey|time-lanes|vitals|vitals-task|level|loop|refusal|punctuation)$|competencies$|contents$)/;
 
 /**
  * Each chapter is compiled when it is first read. Where a unit falls back to English, the task, question or explanation that it belongs to

@@ -94,6 +94,7 @@ const IDS_IN_DATA: Readonly<Record<string, RegExp>> = {
   "src/pictures/text/en/bakery.json": /\/bakery\/model|\/workloads\/bakery/,
   "src/pictures/text/en/switchboard.json": /\/switchboard\/reader/,
   "src/pictures/text/en/vitals.json": /\/vitals\/phase-key/,
+  "src/pictures/text/en/vitals-task.json": /\/workloads\/vitals/,
   "src/features/quiz/text/en/quiz-verdict.json": /^labs\/kinds\/quiz\/verdict/,
   "src/pictures/text/en/sketch.json": /^src\/pictures\/drawings\/.*\.ts$/,
   "src/pictures/text/en/time-lanes.json":

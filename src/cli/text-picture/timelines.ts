@@ -10,7 +10,7 @@ import { phaseKeyOf } from "../../pictures/drawings/pods/vitals/phase-key.ts";
 import type { VitalsPicture } from "../../pictures/drawings/pods/vitals/model.ts";
 import type { Phrase } from "../../pictures/text/time-lanes.ts";
 import { reportText } from "../text.ts";
-import { lanesText, vitalsText } from "./text.ts";
+import { lanesText, vitalsTaskText, vitalsText } from "./text.ts";
 import { type Row, secondsOf, type Sign, type Timeline } from "./timeline.ts";
 
 /** A state keeps its pattern from one run to the next. */
@@ -121,7 +121,7 @@ export function timelineOfVitals(vitals: VitalsPicture): Timeline {
     ...Array.from(
       Map.groupBy(goals, ({ kind }) => kind),
       ([kind, spans]) => ({
-        label: vitalsText[kind](),
+        label: vitalsTaskText[kind](),
         bars: spans.map(({ from, to }) => ({
           from,
           to,

@@ -17,16 +17,14 @@ const Grips = lazy(async () => ({ default: (await import("../vitals/grips.tsx"))
 
 export function Drawing(props: DrawingProps<VitalsPicture, PictureOptions["lifelines"]>): ReactNode {
   const { drag } = props.options;
-  const grips = drag && (
-    <Suspense>
-      <Grips {...props} drag={drag} />
-    </Suspense>
-  );
-  return (
-    <Timeline {...props} controls={grips}>
+  const sceneWith = (controls: ReactNode): ReactNode => (
+    <Timeline {...props} controls={controls}>
       <Content data={props.data} hasGrips={drag !== undefined} />
     </Timeline>
   );
+  const scene = sceneWith(undefined);
+  // The build cannot put a boundary inside an SVG into the served page, so this one surrounds the whole scene.
+  return drag ? <Suspense fallback={scene}>{sceneWith(<Grips {...props} drag={drag} />)}</Suspense> : scene;
 }
 
 function Content({ data, hasGrips }: { readonly data: VitalsPicture; readonly hasGrips: boolean }): ReactNode {

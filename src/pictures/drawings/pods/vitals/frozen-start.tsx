@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { vitalsText } from "../../../text/vitals.ts";
+import { vitalsTaskText } from "../../../text/vitals-task.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { bottomOf, LINE_PITCH } from "../../general/lanes/parts.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
@@ -12,7 +12,7 @@ const PADDING = 3;
 export function FrozenStart({ data: { hangDuringStartAt }, layout: { body, isLow } }: VitalsPartProps): ReactNode {
   const { x, now } = useScale();
   if (hangDuringStartAt === undefined || now < hangDuringStartAt) return null;
-  const text = vitalsText.frozenStart();
+  const text = vitalsTaskText.frozenStart();
   const y = isLow ? body.y + KILL_HEIGHT / 2 : bottomOf(body) + LINE_PITCH / 2 + 2 * PADDING;
   return (
     <g data-tone="bad">

@@ -1,4 +1,4 @@
-import { vitalsText } from "../../../text/vitals.ts";
+import { vitalsTaskText } from "../../../text/vitals-task.ts";
 import type { Span } from "../../sketch/model.ts";
 import type { VitalsGoal } from "./model.ts";
 
@@ -14,13 +14,13 @@ function joined(spans: readonly Span[]): readonly Span[] {
 
 /** The label that the goals of one kind share, with their times. `length` is that of the run. */
 export function goalTextOf(kind: VitalsGoal["kind"], spans: readonly Span[], length: number): string {
-  if (kind === "survive") return vitalsText.survive();
+  if (kind === "survive") return vitalsTaskText.survive();
   const timeOf = (span: Span): string => {
     const seconds = { from: span.from / 1000, to: span.to / 1000 };
-    if (kind === "kill") return vitalsText.by(seconds);
-    if (span.to < length) return span.from === 0 ? vitalsText.before(seconds) : vitalsText.between(seconds);
-    return span.from === 0 ? "" : vitalsText.from(seconds);
+    if (kind === "kill") return vitalsTaskText.by(seconds);
+    if (span.to < length) return span.from === 0 ? vitalsTaskText.before(seconds) : vitalsTaskText.between(seconds);
+    return span.from === 0 ? "" : vitalsTaskText.from(seconds);
   };
   const times = joined(spans).map(timeOf).join(", ");
-  return times === "" ? vitalsText[kind]() : vitalsText.goal({ wanted: vitalsText[kind](), times });
+  return times === "" ? vitalsTaskText[kind]() : vitalsTaskText.goal({ wanted: vitalsTaskText[kind](), times });
 }
