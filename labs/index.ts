@@ -128,7 +128,7 @@ export {
 export { publicEdgesOf } from "./checks/network/address-edges.ts";
 export { blocksInPolicies } from "./checks/network/policy-peers.ts";
 export { backendOf, send as sendTraffic } from "./checks/network/test-traffic.ts";
-export { isMisrouted, sendOrders, type SentOrder, workOf } from "./checks/network/orders.ts";
+export { isMisrouted, runOrders, type SentOrder, workOf } from "./checks/network/orders.ts";
 export { packetsIn } from "./checks/network/tcp-packets.ts";
 export { conditionOf } from "./format/conditions.ts";
 export { patternOf } from "./format/pattern.ts";

@@ -10,10 +10,6 @@ import { Drawing as Lanes } from "../../src/pictures/drawings/general/lanes/draw
 import { Drawing as Linked } from "../../src/pictures/drawings/general/linked/drawing.tsx";
 import { Drawing as Replicas } from "../../src/pictures/drawings/workloads/replicas/drawing.tsx";
 import { TRAVEL_MILLIS } from "../../src/pictures/drawings/traffic/spread/traffic.ts";
-import {
-  Drawing as Queues,
-  TRAVEL_MILLIS as QUEUE_TRAVEL_MILLIS,
-} from "../../src/pictures/drawings/traffic/queues/drawing.tsx";
 import { Drawing as Spread } from "../../src/pictures/drawings/traffic/spread/drawing.tsx";
 import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
 import type { ReplicaStory } from "../../src/pictures/drawings/workloads/replicas/story.ts";
@@ -54,7 +50,7 @@ test.each(["", "-H 'connection:close'"])("curl %s draws the connections that con
 test("each Pod counts the requests that it has finished", () => {
   const data = play(CONNECTION_EACH).pictures[0] as SpreadPicture;
   for (const share of [0.1, 0.4, 0.7, 1]) {
-    const done = data.requests.filter(({ at, millis }) => at + millis + TRAVEL_MILLIS <= share * data.length);
+    const done = data.requests.filter(({ at }) => at + TRAVEL_MILLIS <= share * data.length);
     expect(
       draw(Spread, data, { servers: [] }, share)
         .match(/(?<=font-size="20"[^>]*>)\d+/g)!
@@ -87,22 +83,11 @@ function record(id: string, view: unknown, settings: Values) {
   return {
     length,
     data: pictures[0],
-    requests: recorded.execution.requests.map((request) => ({ ...request, at: request.at - now })),
     worldAfter: (millis: number) => worldAt({ marks: keyframesOf(recorded.execution) }, now + Math.round(millis)),
     numberAt: (share: number, pattern: RegExp) =>
       Number(pattern.exec(draw(view, pictures[0], spec.pictures[0], share))?.[1]),
   };
 }
-
-test("the slow Pod's queue has its open requests, and grows and drains", () => {
-  const { length, requests, numberAt } = record("connections-or-requests", Queues, { mode: "http" });
-  const slow = requests.filter(({ server }) => server === "web-3");
-  const times = [1510, 5010, 8010, 11_510];
-  const open = times.map((time) => slow.filter(({ at, millis }) => at <= time && time < at + millis).length);
-  const lastCount = /.*font-size="22"[^>]*>(\d+)</;
-  expect(times.map((time) => numberAt((time + QUEUE_TRAVEL_MILLIS) / length, lastCount))).toEqual(open);
-  expect(open.slice(1).map((count, index) => Math.sign(count - open[index]))).toEqual([1, -1, 1]);
-});
 
 test("the Service's scene counts the requests that have been lost so far", () => {
   const noHook = { preStop: 0, keepAlive: false };

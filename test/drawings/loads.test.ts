@@ -148,14 +148,23 @@ test("a failure names the URL that reached no Pod", () => {
   expect(renderToStaticMarkup(createElement(Drawing, props))).toMatch(/>HTTP 404<.*>cafe\.test\/, …</);
 });
 
-test("from outside, each app has an entrance, and the only address leads to the Service that got it", () => {
+test("from outside, a port that no Service has is missing, and the only address leads to the Service that got it", () => {
   const line = "sed -i s/ClusterIP/LoadBalancer/ sites.yaml; kubectl apply -f sites.yaml; sleep 2";
-  const { entrances, orders } = drawLevel("one-public-address", line);
-  expect(entrances).toMatchObject([
-    { app: "cafe", kind: "nodes", address: "30080", service: { type: "LoadBalancer" } },
-    { app: "gifts", kind: "balancer", address: "203.0.113.10", service: { type: "LoadBalancer", detail: "<pending>" } },
+  const { entrances, orders, pods } = drawLevel("one-public-address", line);
+  expect(entrances?.balancers).toMatchObject([{ address: "203.0.113.10", service: { name: "cafe" } }]);
+  expect(entrances?.ports.map(({ service }) => service?.name)).toEqual([undefined, "cafe", "gifts"]);
+  expect(pods.map(({ exposure }) => exposure)).toEqual([["LoadBalancer"], ["LoadBalancer", "<pending>"]]);
+  const viaBalancer = {
+    balancer: "203.0.113.10",
+    node: expect.stringMatching(/^worker-/),
+    port: entrances?.ports[1]?.address,
+  };
+  expect(orders.map(({ entry }) => entry)).toEqual([
+    { node: "worker-1", port: "30080" },
+    { node: "worker-2", port: "30080" },
+    viaBalancer,
+    viaBalancer,
   ]);
-  expect(entrances[0]?.service).not.toHaveProperty("detail");
   expect(orders.map(({ pod, isBad }) => [pod, isBad])).toEqual([
     ["", false],
     ["", false],

@@ -1,15 +1,18 @@
-// Figures on load balancing, and a variant for the part of `spread` that no figure of the book shows.
+// Figures for the parts of `spread` that only quizzes show.
 import type { Explorable } from "../../src/runtime/protocol/explorable.ts";
 import { specs } from "./play.ts";
 
-const THREE_PODS: Explorable = {
-  ...specs.get("one-connection-one-pod")!,
-  controls: { replicas: { label: "Pods", value: 3, options: [{ value: 3 }] } },
-};
+const PROXIED = specs.get("proxy-before-service")!;
+const PICTURE = { view: "spread", service: "Service", servers: [{ name: "api" }] };
 
 export const CONNECTION_EACH: Explorable = {
-  ...THREE_PODS,
+  ...PROXIED,
   run: ["kubectl exec client -- curl -si -H 'Connection: close' 'http://api/?[1-12]'"],
+  pictures: [PICTURE],
 };
 
-export const PROXY_BEFORE_SERVICE: Explorable = specs.get("proxy-before-service")!;
+export const PROXY_BEFORE_SERVICE: Explorable = {
+  ...PROXIED,
+  run: ["kubectl exec client -- curl -si 'http://front/?[1-12]'"],
+  pictures: [{ ...PICTURE, proxy: "nginx" }],
+};

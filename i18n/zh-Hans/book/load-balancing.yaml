@@ -3,41 +3,41 @@ meta.description:
   linted: ifpaww
   text: 介绍 Service 的流量为什么会全部落到一个 Pod 上，二层到七层的负载均衡器如何工作，以及 NodePort、LoadBalancer 和 Ingress 各有什么用。
 (top):
-  source: v3v4rs
-  linted: 4qgdi8
+  source: 6cdk87
+  linted: p8c2oj
   text: |-
-    某个 API 服务过载了，于是你把它从一个副本扩容到三个。新 Pod 已经就绪，可所有请求仍然由原来那个处理。
-
-    把流量分散到多个服务端，也就是**后端**（backend），叫作**负载均衡**（load balancing），这正是 Service 的职责。图中有一个客户端在访问 Service，后面只有一个 Pod。多加几个 Pod 有用吗？
+    某个 API 服务过载了，于是你把它从一个副本扩容到三个。新 Pod 已经就绪，可所有请求仍然由原来那个处理。为什么？
 
     [[1]]
+
+    把流量分散到多个服务端，也就是**后端**（backend），叫作**负载均衡**（load balancing），这正是 Service 的职责。
 (top)/explorable1.title:
-  source: kl0a33
-  linted: e1lxma
-  text: 一个客户端，越来越多的 Pod
+  source: 1rf5xc
+  linted: 45t8ml
+  text: 客户端只用一条连接，加再多 Pod 也没用
 (top)/explorable1.caption:
-  source: xp426m
-  linted: 6i63yq
-  text: 增加 Pod，看看请求去了哪里。
+  source: y99j36
+  linted: z9o721
+  text: 一张脸是一个请求，每个 Pod 能应付六个。
 (top)/explorable1.alt:
-  source: 8x6hkf
-  linted: h6h1c0
-  text: 无论有多少个 Pod，一条连接都把全部 12 个请求送到同一个 Pod。
+  source: aa812g
+  linted: ektam8
+  text: Service 只选了一次 Pod，一条连接把 12 个请求全送到那里。它的杯子溢了出来，其他 Pod 却闲着。
 (top)/explorable1.controls.replicas.label:
   source: gs85zb
   linted: 57msc2
   text: Pod 数量
 (top)/explorable1.results.0.text:
-  source: lpafut
-  linted: uaprif
-  text: '**<<sent>> 个请求全由一个 Pod 处理**，该给它找帮手了。'
+  source: vq21wf
+  linted: 3znnlv
+  text: '**<<sent>> 个请求全落在一个 Pod 上**，该给它找帮手了。'
 (top)/explorable1.results.1.text:
-  source: 3mmzy8
-  linted: us3wpb
-  text: '**<<most>> 个请求仍然全由原来那个 Pod 处理**。棕色的对勾是超出平均份额的部分。'
+  source: bj2z8g
+  linted: 9qd13e
+  text: '**<<most>> 个请求仍然全落在 <<busiest>> 上**，因为 Service 只选了一次。'
 one-pod-gets-everything:
-  source: qzron5
-  linted: dz2nhw
+  source: wkpyvg
+  linted: ywkg2j
   text: |-
     ## Service 均衡的是连接
 
@@ -51,25 +51,61 @@ one-pod-gets-everything:
 
     [[2]]
 
-    30 条连接就要选 30 次，每次都由 kube-proxy 的规则随机决定（000-72）。所以，如果有成千上万个用完就走的访客，负载自然会均匀。麻烦出在少数既繁忙、又一连几个小时不断开的客户端上。**gRPC** 客户端就是这样：这种协议把所有调用都放在同一条连接上。
+    kube-proxy 的规则是随机选择的（000-72），所以如果有成千上万个用完就走的访客，负载自然会均匀。麻烦出在少数既繁忙、又一连几个小时不断开的客户端上。**gRPC** 客户端就是这样：这种协议把所有调用都放在同一条连接上。
 
     [[3]]
+one-pod-gets-everything/explorable1.title:
+  source: pnrqn5
+  linted: l3nwze
+  text: 每来一条新连接，Service 就重选一次
+one-pod-gets-everything/explorable1.caption:
+  source: 08xxmn
+  linted: jj3cy9
+  text: 现在，客户端每发完一个请求就关闭连接。
+one-pod-gets-everything/explorable1.alt:
+  source: lv4w3d
+  linted: 3u72m3
+  text: 12 个请求各走一条连接。Service 为每条连接随机选一个 Pod，哪个杯子都没有溢出。
+one-pod-gets-everything/explorable1.results.0.text:
+  source: 1ioqg7
+  linted: sb8n8l
+  text: '**<<connections>> 条连接就随机选 <<connections>> 次**，于是每个 Pod 分到 <<fewest>> 到 <<most>> 个请求。'
 endpoints:
-  source: uch0uv
-  linted: 900nxe
+  source: 6uq2xl
+  linted: x7ms82
   text: |-
     ## 后端都记在 EndpointSlice 里
 
-    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把它们全部列出，包括尚未就绪、因而通常分不到连接的那些。怀疑客户端之前，先数一数就绪的有几个：
+    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把它们全部列出，包括尚未就绪、因而通常分不到连接的那些。
 
     [[1]]
+
+    怀疑客户端之前，先数一数就绪的有几个：
+
+    [[2]]
+endpoints/explorable1.title:
+  source: iymws9
+  linted: cz6lw8
+  text: Service 只在就绪的端点中挑选
+endpoints/explorable1.caption:
+  source: b7phle
+  linted: abwuo5
+  text: '`api-3` 的就绪探针没有通过。'
+endpoints/explorable1.alt:
+  source: fkfe3f
+  linted: 65rvu0
+  text: 选择器匹配三个 Pod，但第三个没有就绪，12 条连接全去了另外两个。
+endpoints/explorable1.results.0.text:
+  source: ibp8as
+  linted: u7r5t6
+  text: '**<<connections>> 条连接全由 <<servers>> 个 Pod 分担**。`api-3` 就绪之前，Service 不会选它。'
 four-layers-in-every-request:
-  source: d3ueq8
-  linted: fzrq9a
+  source: sowyda
+  linted: jxo320
   text: |-
     ## 四层与七层
 
-    Service 为什么不干脆为每个请求重选一次？因为它根本看不到请求。网络协议是分**层**（layer）的，每层都有编号，Service 工作在 TCP 和 UDP 所在的**四层**。它只读地址和端口，其余内容在它看来只是字节流（000-69）。这样开销小，也适用于任何协议，但整个字节流都必须发给持有这条连接的那个 Pod。
+    假设端点都已就绪，客户端却不肯关闭连接。Service 为什么不为每个请求重选一次？因为它根本看不到请求。网络协议是分**层**（layer）的，每层都有编号，Service 工作在 TCP 和 UDP 所在的**四层**。它只读地址和端口，其余内容在它看来只是字节流（000-69）。这样开销小，也适用于任何协议，但整个字节流都必须发给持有这条连接的那个 Pod。
 
     一个请求到哪里结束、下一个从哪里开始，只有**七层**的 HTTP 才知道。要读懂 HTTP，负载均衡器就得自己接受连接，再另建连接通往后端。这样的负载均衡器就是**反向代理**（reverse proxy）（000-70、000-71）。
 
@@ -77,52 +113,28 @@ four-layers-in-every-request:
 
     请求都在代理手里，所以失败了它还能重试。代价是多走一跳，还要花力气解密和解析。
 four-layers-in-every-request/explorable1.title:
-  source: qxqf5p
-  linted: 38yxs6
-  text: 只有七层才能分拣请求
+  source: ih49bv
+  linted: r9kgmx
+  text: 七层代理把一条连接变成多条
 four-layers-in-every-request/explorable1.caption:
-  source: yr63h7
-  linted: f1xoe5
-  text: '`/a` 和 `/b` 的请求共用一条连接。让它们到达各自的 Pod。'
+  source: ey9ozx
+  linted: ddxvhh
+  text: 客户端又只用一条连接了，但这条连接到 nginx 为止。
 four-layers-in-every-request/explorable1.alt:
-  source: 5l6xt7
-  linted: 4m27jz
-  text: Service 把整条连接交给一个 Pod。代理则终止连接，按路径把每个请求发给对应的 Pod。
-four-layers-in-every-request/explorable1.controls.layer.label:
-  source: le4s20
-  linted: cf5ipx
-  text: 负载均衡器
-four-layers-in-every-request/explorable1.controls.layer.options.0.label:
-  source: b0x95h
-  linted: 9opstp
-  text: 四层
-four-layers-in-every-request/explorable1.controls.layer.options.1.label:
-  source: 1xg358
-  linted: x0yvct
-  text: 七层
-four-layers-in-every-request/explorable1.pictures.0.notes.0.label:
-  source: ojj6ie
-  linted: 3n79k0
-  text: 只看得到地址和端口
-four-layers-in-every-request/explorable1.pictures.0.notes.1.label:
-  source: eobjt8
-  linted: k9ilg7
-  text: 读取每个请求
+  source: dhazej
+  linted: d65c9v
+  text: 客户端与 nginx 之间只有一条连接。12 个请求，nginx 每转发一个，就连接一次三个 Pod 前面的 Service。
 four-layers-in-every-request/explorable1.results.0.text:
-  source: fq11z1
-  linted: ahne3r
-  text: '**连接原样通过，内容未被读取**，所以两个路径的请求都到了 <<busiest>>。'
-four-layers-in-every-request/explorable1.results.1.text:
-  source: 414ow9
-  linted: xktw6u
-  text: '**连接止于代理**，代理按路径转发每个请求。'
+  source: 4oa8td
+  linted: y0gpvj
+  text: '**nginx 读出每个请求，并为它新建连接**。各个 Pod 分到 <<fewest>> 到 <<most>> 个，多少全凭运气。'
 part-3-a-server-for-each-request:
-  source: bwrxb5
-  linted: ojz8ju
+  source: m9bn5v
+  linted: hg6vrg
   text: |-
     ## 用反向代理均衡请求
 
-    nginx、Envoy 和 HAProxy 都能胜任，不过 `mode tcp` 下的 HAProxy 仍然工作在四层。这里用 nginx，其中 `location /` 匹配所有路径，`proxy_pass` 指定转发到哪里：
+    哪些程序能当这个代理？nginx、Envoy 和 HAProxy 都行，不过 `mode tcp` 下的 HAProxy 仍然工作在四层。这里用 nginx，其中 `location /` 匹配所有路径，`proxy_pass` 指定转发到哪里：
 
     [[1]]
 
@@ -130,38 +142,22 @@ part-3-a-server-for-each-request:
 
     [[2]]
 
-    客户端改为访问 `front`。它仍然只用一条连接，但这条连接到 nginx 就结束了。nginx 1.27 默认为每个请求新建连接，于是 Service 每次都能重选。
+    客户端改为访问 `front`。nginx 1.27 默认为每个请求新建连接，于是 Service 每次都能重选。
 
     [[3]]
-part-3-a-server-for-each-request/explorable1.title:
-  source: 6s7i1i
-  linted: 6hayn2
-  text: 代理把一条连接变成多条
-part-3-a-server-for-each-request/explorable1.caption:
-  source: hfhucr
-  linted: 7qmgmr
-  text: 比较代理前后的连接数。
-part-3-a-server-for-each-request/explorable1.alt:
-  source: kom2lp
-  linted: almpis
-  text: 客户端与 nginx 之间只有一条连接，nginx 每转发一个请求就连接一次 Service。
-part-3-a-server-for-each-request/explorable1.results.0.text:
-  source: xxeotg
-  linted: mrjwjh
-  text: '**<<servers>> 个 Pod 分担了工作**，因为 nginx 为每个请求新建连接。'
 choose-the-pods-directly:
-  source: a75bb1
-  linted: wheawo
+  source: 5ipoin
+  linted: fzlx66
   text: |-
     ## 用无头 Service 实现轮询
 
-    不过，做选择的仍是 Service，而且是随机的。再说，nginx 一旦复用连接，也会固定在一个 Pod 上。它应该自己来选，最简单的办法是让各个 Pod 轮流处理，这叫**轮询**（round robin）。
+    随机选择分不均匀，而且 nginx 一旦复用连接，也会固定在一个 Pod 上。能不能让它自己来选？最简单的办法是让各个 Pod 轮流处理，这叫**轮询**（round robin）。
 
     为此，它需要各个 Pod 的地址。**无头 Service**（headless Service）没有 ClusterIP，DNS 会直接返回这些地址。不过这样一来，`port` 就不再转换成 `targetPort`，所以 nginx 必须访问 Pod 实际监听的端口：
 
     [[1]]
 
-    这下分得一样多了。但与 ClusterIP 不同，Pod 的地址并不长久。
+    但与 ClusterIP 不同，Pod 的地址并不长久。
 
     [[2]]
 
@@ -169,51 +165,197 @@ choose-the-pods-directly:
 
     [[3]]
 choose-the-pods-directly/explorable1.title:
-  source: u54555
-  linted: invcpc
-  text: 在三个地址之间轮询
+  source: savm52
+  linted: a1g63l
+  text: 有了各个 Pod 的地址，代理就能让它们轮流处理
 choose-the-pods-directly/explorable1.caption:
-  source: t6jm2g
-  linted: uupq3b
-  text: 各个 Pod 轮流处理请求。如果发布时替换了它们呢？
+  source: kh13zl
+  linted: aureb5
+  text: 箭头指着当前轮到的地址。
 choose-the-pods-directly/explorable1.alt:
-  source: umnjki
-  linted: zowtjn
-  text: nginx 把请求轮流发给三个 Pod。Pod 替换之后，它仍然访问旧 Pod，于是请求失败，新 Pod 收不到请求。
-choose-the-pods-directly/explorable1.controls.replace.label:
-  source: lez7lo
-  linted: oojdgu
-  text: 替换 Pod
-choose-the-pods-directly/explorable1.pictures.0.notes.0.label:
-  source: ebehi8
-  linted: k5rlz3
-  text: 记着三个 Pod 地址
+  source: v26kc5
+  linted: joqori
+  text: nginx 记着三个 Pod 的地址，每来一个请求就发给下一个。每个 Pod 收到四个。
 choose-the-pods-directly/explorable1.results.0.text:
-  source: eujumi
-  linted: rlxcwb
-  text: '**<<failed>> 个请求失败，新 Pod 却闲着**。nginx 还在访问旧 Pod。'
-choose-the-pods-directly/explorable1.results.1.text:
-  source: lozg6c
-  linted: upigho
-  text: '**每个 Pod 收到 <<most>> 个请求**，因为 nginx 轮流选择它们。'
+  source: 2d325d
+  linted: 1rgzo6
+  text: '**每个 Pod 正好收到 <<most>> 个请求**。这三个地址是 nginx 通过无头 Service 得到的。'
+choose-the-pods-directly/explorable2.title:
+  source: ezmy3q
+  linted: 9h4kf4
+  text: 可是 Pod 一换，这些地址就失效了
+choose-the-pods-directly/explorable2.caption:
+  source: boepns
+  linted: ug5xu0
+  text: 一次发布把三个 Pod 全换掉了。
+choose-the-pods-directly/explorable2.alt:
+  source: cdmha2
+  linted: jw41t6
+  text: nginx 记着的三个地址都划掉了。请求全部失败，三个换了地址的新 Pod 却闲着。
+choose-the-pods-directly/explorable2.results.0.text:
+  source: 4ah5ha
+  linted: 4jc72a
+  text: '**<<failed>> 个请求全部失败，新 Pod 却闲着**。nginx 还在访问旧 Pod。'
 least-connections:
-  source: t8pdkd
-  linted: dypkwv
+  source: rmqcsa
+  linted: hray2g
   text: |-
     ## 用最少连接应对慢 Pod
 
-    只有各个 Pod 一样快、各个请求的开销也一样大，平均分配才算公平。假设每个 Pod 每秒收到一个请求。如果 1 秒能处理完，它就跟得上；如果要 4 秒，它手里就同时压着四个请求，而轮询还在不停地给它派活。
-
-    代理看得出这一点，因为在 HTTP/1 中，每个未完成的请求都占着它的一条连接。于是它可以挑连接最少的后端，这种算法就叫**最少连接**（least connections）。在 nginx 中，一组后端起个名字就是 `upstream`，算法写在其中：
+    平均分配就公平吗？只有各个 Pod 一样快、各个请求的开销也一样大，才算公平。
 
     [[1]]
-playground:
-  source: 8bgclv
-  linted: 6y6a8h
-  text: |-
-    ## 比较不同的层次与算法
 
-    这里的请求一阵一阵地到来，而且有一个 Pod 很慢。找出两种办法，让三个 Pod 都能收到请求，再给慢的那个减负。
+    代理看得出这一点，因为在 HTTP/1 中，每个未完成的请求都占着它的一条连接。于是它可以挑连接最少的后端，这种算法就叫**最少连接**（least connections）。
+
+    [[2]]
+
+    在 nginx 中，一组后端起个名字就是 `upstream`，算法写在其中：
+
+    [[3]]
+least-connections/explorable1.title:
+  source: g8xemj
+  linted: 5ol44l
+  text: Pod 再慢，轮询也照样给它派活
+least-connections/explorable1.caption:
+  source: o56swh
+  linted: h3jl7c
+  text: 现在，请求会留在杯子里，直到 Pod 作出响应。
+least-connections/explorable1.alt:
+  source: rrgua8
+  linted: s3xsje
+  text: 每个 Pod 每秒收到一个请求。前两个 1 秒就能响应，第三个却要 8 秒，所以它的杯子溢了出来。
+least-connections/explorable1.results.0.text:
+  source: q47y6x
+  linted: ud7x88
+  text: '**`api-3` 上最多时有 <<mostOpen>> 个请求在等**，每个都占着 nginx 的一条连接。'
+least-connections/explorable2.title:
+  source: v34h02
+  linted: tndimd
+  text: 最少连接会跳过还在忙的 Pod
+least-connections/explorable2.caption:
+  source: tkq6ae
+  linted: ic5r9d
+  text: Pod 和请求都没变，只是 nginx 会数一数未关闭的连接。
+least-connections/explorable2.alt:
+  source: yq9n5h
+  linted: qeiyqt
+  text: nginx 把每个请求发给连接最少的 Pod。慢的 Pod 分到的很少，哪个杯子都没有溢出。
+least-connections/explorable2.results.0.text:
+  source: exvxes
+  linted: h8sc04
+  text: '**每个 Pod 上最多只有 <<mostOpen>> 个请求在等**。<<sent>> 个请求里，慢的那个只分到 <<fewest>> 个。'
+from-outside:
+  source: 4id2mh
+  linted: z6v7y7
+  text: |-
+    ## 从外部访问：NodePort 与 LoadBalancer
+
+    到目前为止，客户端都在集群内部。外部访客怎么进来？他们用不了 ClusterIP，最多只能访问到节点，所以 **NodePort** 类型的 Service 会在每个节点上开放同一个端口（000-73）。
+
+    [[1]]
+
+    这个端口默认在 30000 到 32767 之间，输入不便，还常被防火墙拦截（000-76）。因此 **LoadBalancer** 类型会再向云厂商申请[外部负载均衡器](./in-and-out.mdx#who-creates-the-load-balancer)，在所有节点前面提供一个统一的地址。
+
+    [[2]]
+
+    用哪一种，只由一个字段决定：
+
+    [[3]]
+
+    现在，访客既可以访问 `EXTERNAL-IP` 的 80 端口，也可以访问任一节点的 31000 端口。
+
+    [[4]]
+from-outside/explorable1.title:
+  source: qfq6g3
+  linted: uxj4p6
+  text: NodePort 在每个节点上对外开放同一个端口
+from-outside/explorable1.caption:
+  source: 62qmr9
+  linted: 1f0ldt
+  text: 访客访问任一节点的 31000 端口。
+from-outside/explorable1.alt:
+  source: isc0ya
+  linted: roqg1j
+  text: 访客连接两个节点的 31000 端口。节点会把连接转给三个 Pod 中的任意一个，哪怕它在另一个节点上。类型为 ClusterIP 时，这个端口不开放。
+from-outside/explorable1.controls.type.label:
+  source: idsvml
+  linted: nih91u
+  text: Service 类型
+from-outside/explorable1.results.0.text:
+  source: y2ts9o
+  linted: orgjal
+  text: '**<<failed>> 条连接全被拒绝**。ClusterIP 只能在集群内部使用。'
+from-outside/explorable1.results.1.text:
+  source: 9dd7eh
+  linted: 52lfcf
+  text: '**从哪个节点进来，都能到达任意 Pod**，但访客得知道节点的地址和一个难记的端口。'
+from-outside/explorable2.title:
+  source: vd3sjp
+  linted: ry868e
+  text: LoadBalancer 在所有节点前面提供一个地址
+from-outside/explorable2.caption:
+  source: pt1mqs
+  linted: ewvuim
+  text: 负载均衡器为每条连接选节点，节点再选 Pod。
+from-outside/explorable2.alt:
+  source: 496sht
+  linted: 7obcpg
+  text: 访客连接 203.0.113.11。负载均衡器把每条连接转给两个节点之一，节点再转给三个 Pod 之一。
+from-outside/explorable2.results.0.text:
+  source: 7uk89f
+  linted: flcla8
+  text: '**访客只需要知道一个地址**。但这仍是四层，它的 80 端口只能给一个网站用。'
+ingress:
+  source: l7xwno
+  linted: 8nhqwj
+  text: |-
+    ## Ingress：按主机名和路径路由
+
+    再来一个网站怎么办？这两种类型都工作在四层，所以每个网站要么独占一个端口（000-75），要么独占一个负载均衡器，而后者在云上是要收费的。办法还是反向代理：每个请求都带着主机名，所以它用一个地址就能服务所有网站（000-77）。
+
+    每加一个网站就改一次代理的配置，你很快就会厌烦（000-78）。不如把规则写进 **Ingress**，再安装 **Ingress 控制器**（Ingress controller），由它配置代理，并随时更新后端（000-79）。
+
+    [[1]]
+
+    `api.example` 的规则是这样写的：
+
+    [[2]]
+
+    在我们的集群里，代理的地址是 `203.0.113.10`，要访问的网站由 `Host` 请求头指明：
+
+    [[3]]
+
+    `Prefix` 也匹配下级路径，但只按完整的路径段匹配；多条路径都匹配时，最长的优先。Ingress 的后继者 [Gateway API](./ingress-l7.mdx) 也是同样的思路。
+
+    [[4]]
+
+    并不是每个代理都有控制器照管。在最后一关，nginx 又要由你自己来管。
+
+    [[5]]
+ingress/explorable1.title:
+  source: 0j5gur
+  linted: k9jlw6
+  text: Ingress 让多个网站共用一个地址
+ingress/explorable1.caption:
+  source: fev29j
+  linted: 5tcq4h
+  text: 负载均衡器后面有个七层代理，会读取每个请求的主机名。
+ingress/explorable1.alt:
+  source: d2xwnw
+  linted: 08ctek
+  text: 发往 api.example 和 blog.example 的请求经过同一个负载均衡器，到达 Ingress 控制器的代理，再由它发给各自网站的 Pod。
+ingress/explorable1.results.0.text:
+  source: ubqzzi
+  linted: 1436rr
+  text: '**代理按主机名和路径分拣请求**，Pod 的地址则由控制器随时更新。'
+playground:
+  source: yguup5
+  linted: a4ut4s
+  text: |-
+    ## 生产环境：比较不同的层次与算法
+
+    真实的请求是一阵一阵到来的，这里还有一个 Pod 很慢。找出两种办法，让三个 Pod 都能收到请求，再给慢的那个减负。
 
     [[1]]
 playground/explorable1.title:
@@ -221,13 +363,13 @@ playground/explorable1.title:
   linted: h2olkf
   text: 为什么请求全落在一个 Pod 上
 playground/explorable1.caption:
-  source: pw6euh
-  linted: qgsgwl
-  text: 让每个队列都保持在红线以下。
+  source: 11biu8
+  linted: 9ehuow
+  text: 别让任何一个杯子溢出来。
 playground/explorable1.alt:
-  source: fwcs6r
-  linted: 6r5txj
-  text: 请求不断从客户端经过负载均衡器到达三个 Pod，其中第三个很慢。高峰时，未完成的请求在各个 Pod 上方堆积，高峰过后逐渐减少。
+  source: 9q8alr
+  linted: 4yu7td
+  text: 请求不断从客户端经过负载均衡器到达三个 Pod，其中第三个很慢。高峰时，未完成的请求在各个 Pod 的杯子里堆积，高峰过后逐渐减少。
 playground/explorable1.controls.mode.label:
   source: xy8fu5
   linted: wdhgi8
@@ -256,22 +398,6 @@ playground/explorable1.controls.balance.options.1.label:
   source: ekewe0
   linted: vyyjbf
   text: 最少连接
-playground/explorable1.pictures.0.notes.0.label:
-  source: 4ofsrl
-  linted: 73ffjn
-  text: 每条连接选一次 Pod
-playground/explorable1.pictures.0.notes.1.label:
-  source: apzy34
-  linted: 0h4fwz
-  text: 每个请求轮到下一个 Pod
-playground/explorable1.pictures.0.notes.2.label:
-  source: 6bd1h2
-  linted: rfg7sj
-  text: 每个请求选最空闲的 Pod
-playground/explorable1.pictures.0.servers.2.note:
-  source: sueebe
-  linted: wq8tzu
-  text: 慢
 playground/explorable1.results.0.text:
   source: 96pmsv
   linted: h1vgwv
@@ -281,18 +407,18 @@ playground/explorable1.results.1.text:
   linted: h77gh3
   text: '**每个 Pod 各收到三分之一的请求**，所以请求在慢的那个上越积越多。'
 playground/explorable1.results.2.text:
-  source: 89drsm
-  linted: mp8vop
-  text: '**队列都很短**。慢的 Pod 收到的请求较少，因为它忙的时候会被跳过。'
+  source: pfei4p
+  linted: g6t4so
+  text: '**哪个杯子都没有溢出**。慢的 Pod 收到的请求较少，因为它忙的时候会被跳过。'
 client-side-balancing:
-  source: z3baru
-  linted: sbbozw
+  source: mdmds8
+  linted: x0og99
   text: |-
     ## gRPC 与客户端负载均衡
 
-    代理的工作，客户端也可以自己做：解析无头 Service，连上每个 Pod，再轮流使用。这就是**客户端负载均衡**（client-side load balancing）。光有无头 Service 还不够，因为普通客户端只会连接其中一个地址。在 gRPC 中，默认策略 `pick_first` 只用一个地址，要把它改成 `round_robin`。
+    一定要有代理吗？它的工作，客户端也可以自己做：解析无头 Service，连上每个 Pod，再轮流使用。这就是**客户端负载均衡**（client-side load balancing）。光有无头 Service 还不够，因为普通客户端只会连接其中一个地址。在 gRPC 中，默认策略 `pick_first` 只用一个地址，要把它改成 `round_robin`。这类客户端大多只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。
 
-    这类客户端大多只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。至此，给那个繁忙的 Pod 减负就有了三种办法：
+    至此，给那个繁忙的 Pod 减负就有了三种办法：
 
     | 办法 | 代价 |
     | --- | --- |
@@ -301,115 +427,15 @@ client-side-balancing:
     | 加一个七层代理 | 多走一跳 |
 
     只要连接的一端由你控制，第一种办法对任何协议都适用。如果有很多服务相互调用，可以用**服务网格**（service mesh）这种附加组件统一为它们运行七层代理。
-from-outside:
-  source: dj12dj
-  linted: 2e6e9i
-  text: |-
-    ## 从外部访问：NodePort 与 LoadBalancer
-
-    集群内部的访问就说到这里。外部访客用不了 ClusterIP，最多只能访问到节点，所以 **NodePort** 类型的 Service 会在每个节点上开放同一个端口（000-73）。
-
-    这个端口默认在 30000 到 32767 之间，输入不便，还常被防火墙拦截（000-76）。因此 **LoadBalancer** 类型会再向云厂商申请[外部负载均衡器](./in-and-out.mdx#who-creates-the-load-balancer)，在所有节点前面提供一个统一的地址：
-
-    [[1]]
-
-    现在，访客既可以访问 `EXTERNAL-IP` 的 80 端口，也可以访问任一节点的 31000 端口。
-
-    [[2]]
-ingress:
-  source: 9stm5f
-  linted: q7e9u4
-  text: |-
-    ## Ingress：按主机名和路径路由
-
-    这两种类型都工作在四层，所以每个网站要么独占一个端口（000-75），要么独占一个负载均衡器，而后者在云上是要收费的。反向代理却能用一个地址服务所有网站，因为每个请求都带着主机名（000-77）。
-
-    每加一个网站就改一次代理的配置，你很快就会厌烦（000-78）。不如把规则写进 **Ingress**，再安装 **Ingress 控制器**（Ingress controller），由它配置代理，并随时更新后端（000-79）。
-
-    [[1]]
-
-    在我们的集群里，代理的地址是 `203.0.113.10`，要访问的网站由 `Host` 请求头指明：
-
-    [[2]]
-
-    `Prefix` 也匹配下级路径，但只按完整的路径段匹配；多条路径都匹配时，最长的优先。Ingress 的后继者 [Gateway API](./ingress-l7.mdx) 也是同样的思路。
-
-    [[3]]
-
-    并不是每个代理都有控制器照管。在最后一关，nginx 又要由你自己来管。
-
-    [[4]]
 all-four-layers-in-one-request:
-  source: zhot3c
-  linted: 5vhl3t
+  source: m4afen
+  linted: 5scz3a
   text: |-
-    ## 生产环境：二层、三层与 LVS
+    ## 大型网站：二层、三层与 LVS
 
-    大型网站需要多个代理，由外部负载均衡器把连接分散给它们。没有云平台时，可以用 Linux 内核自带的 [**LVS**](./lvs.mdx)。
+    一个代理不够用怎么办？外部负载均衡器可以把连接分散给多个代理。没有云平台时，可以用 Linux 内核自带的 [**LVS**](./lvs.mdx)。
 
-    一台 LVS 机器不够用时，就让几台共用一个地址。这样，路由器就有几条等价路由通往该地址，可以把流量分散上去，这就是三层的 [**ECMP**](./lvs.mdx#bgp)（等价多路径）（000-68）。如果物理链路也跑满了，二层的 [**bond**](./lvs.mdx#bond-two-links)（链路聚合）能把几条链路当作一条来用（000-67）。
-
-    [[1]]
-all-four-layers-in-one-request/figure1.caption:
-  source: mpenqe
-  linted: tt55ng
-  text: 一个请求在进来的路上，要在四个层次上做负载均衡。
-all-four-layers-in-one-request/figure1.alt:
-  source: 2blykw
-  linted: mc7suk
-  text: 请求依次经过路由器、bond、LVS、节点端口和 Ingress 代理，到达 Pod。
-all-four-layers-in-one-request/figure1.boxes.router.label:
-  source: 8v3htj
-  linted: l3vden
-  text: 路由器
-all-four-layers-in-one-request/figure1.boxes.router.note:
-  source: cwqtsi
-  linted: zrkqzz
-  text: 三层，ECMP
-all-four-layers-in-one-request/figure1.boxes.bond.label:
-  source: db94cq
-  linted: dbzsy9
-  text: bond
-all-four-layers-in-one-request/figure1.boxes.bond.note:
-  source: 5b7gbj
-  linted: 7mywwb
-  text: 二层
-all-four-layers-in-one-request/figure1.boxes.lvs.note:
-  source: 0fdvs3
-  linted: 2u18b0
-  text: 四层，LoadBalancer
-all-four-layers-in-one-request/figure1.boxes.port.note:
-  source: fre90h
-  linted: 6s4uiw
-  text: 四层
-all-four-layers-in-one-request/figure1.boxes.proxy.label:
-  source: pk2y3l
-  linted: j6dz1h
-  text: Ingress 代理
-all-four-layers-in-one-request/figure1.boxes.proxy.note:
-  source: xmdwqy
-  linted: 9ykd3x
-  text: 七层
-all-four-layers-in-one-request/figure1.arrows.0.step:
-  source: mdkry7
-  linted: e1sd7z
-  text: 路由器按 IP 地址选一台 LVS 机器。
-all-four-layers-in-one-request/figure1.arrows.1.step:
-  source: 4fqixt
-  linted: 26vpnl
-  text: bond 按硬件地址（MAC 地址）选一条通往它的链路。
-all-four-layers-in-one-request/figure1.arrows.2.step:
-  source: dowdqy
-  linted: 15tl7u
-  text: LVS 为每条连接选一个节点。
-all-four-layers-in-one-request/figure1.arrows.3.step:
-  source: qt5ifm
-  linted: c5cd96
-  text: 节点把连接转给一个代理。
-all-four-layers-in-one-request/figure1.arrows.4.step:
-  source: sovmbk
-  linted: hu0rfk
-  text: 代理按主机名和路径，为每个请求选一个 Pod。
+    几台 LVS 机器又可以共用一个地址。这样，路由器就有几条等价路由通往该地址，按 IP 地址从中选一条，这就是三层的 [**ECMP**](./lvs.mdx#bgp)（等价多路径）（000-68）。如果物理链路也跑满了，二层的 [**bond**](./lvs.mdx#bond-two-links)（链路聚合）能把几条链路当作一条来用，按硬件地址（MAC 地址）选择走哪条（000-67）。可见，一个请求可能要在四个层次上做负载均衡。
 troubleshooting:
   source: a2b7kh
   linted: bcuyol

@@ -39,17 +39,25 @@ controller:
   linted: 7o9ski
   text: Ingress 控制器
 everyNode:
-  source: m75b0s
-  linted: td68s4
-  text: 每个节点
+  source: 1yoqb0
+  linted: 1vygld
+  text: 每个节点的 {port} 端口
+closed:
+  source: py716s
+  linted: nify0h
+  text: 未开放
 port:
   source: wkyeao
   linted: i2x9pr
   text: 端口 {port}
 balancer:
-  source: we6jyc
-  linted: cu5kfw
-  text: 云上的 IP
+  source: c169d5
+  linted: erofc6
+  text: 负载均衡器
+noBalancer:
+  source: ye4gug
+  linted: q8ts0k
+  text: 未分配
 endpoint:
   source: g8em8m
   linted: s8ntxw
@@ -58,6 +66,34 @@ noEndpoint:
   source: ey0ecj
   linted: f4prnj
   text: 不是端点
+unreadyEndpoint:
+  source: 6ps8uq
+  linted: 2v3afv
+  text: 端点，未就绪
+notReady:
+  source: spivni
+  linted: ticbog
+  text: 未就绪
+picks:
+  source: r29azo
+  linted: g06hcz
+  text: 选了 {count} 次
+perConnection:
+  source: h4z7yb
+  linted: iosd3k
+  text: 每条连接选一次
+perRequest:
+  source: intzlj
+  linted: 0n1u6c
+  text: 每个请求选一次
+open:
+  source: htyqdf
+  linted: awbl7i
+  text: '{count} 个在等'
+portion:
+  source: itxle4
+  linted: pq1l3b
+  text: 占请求的 {percent}%
 notRunning:
   source: 6wfy83
   linted: 9sfh1c

@@ -18,15 +18,7 @@ idle:
   source: ygvbt8
   linted: y0d900
   text: 空闲
-open:
-  source: segmki
-  linted: 52qnuy
-  text: 在途
 ownConnections:
   source: x10bwp
   linted: yo2q19
   text: 各用一条连接
-tooMany:
-  source: dyir8w
-  linted: st3zhy
-  text: 过多

@@ -9,9 +9,8 @@ import {
   type Sent,
   type World,
 } from "@workbook/engine";
-import type { Experiments, LabNamed } from "../../model/experiment.ts";
-import type { Values } from "../../model/phrase.ts";
-import { afterCommands, withManifest, printedBy, SECOND } from "../../authoring/small-world.ts";
+import type { Experiments } from "../../model/experiment.ts";
+import { withManifest, printedBy, SECOND } from "../../authoring/small-world.ts";
 import { devicesBetween } from "./data-center.ts";
 
 /** The experiments that verify the load balancing chapter's quiz answers and misconceptions. */
@@ -59,32 +58,10 @@ function nodePortListener(): string {
   return printedBy(worldWithNodePort(), "ssh worker-1 ss -lnt").includes("30080") ? "program" : "rules";
 }
 
-function callNodeWithoutPod(): string {
-  return printedBy(worldWithNodePort(), "curl -s -m 2 http://worker-2:30080/") === "web" ? "answers" : "refuses";
-}
-
 function tryCreateService(command: string): string {
   const { stderr } = exec(worldWithNodePort(), command);
   if (stderr.includes("not in the valid range")) return "range";
   return stderr.includes("allocated") ? "taken" : "works";
-}
-
-/** Creates a LoadBalancer Service in a cluster whose only public address is taken. */
-function requestSecondAddress(_: Values, lab: LabNamed): string {
-  const world = advance(boot(lab("nodeport-pain").cluster, { seed: 8 }), { for: 15 * SECOND });
-  const withService = afterCommands(world, "kubectl create service loadbalancer wish --tcp=80", "sleep 3");
-  return printedBy(withService, "kubectl get service wish --no-headers").includes("<pending>") ? "waits" : "works";
-}
-
-function ingressWithoutController(): string {
-  const withIngress = afterCommands(
-    worldWithNodePort(),
-    "kubectl create ingress web --rule='web.example/*=web:80'",
-    "sleep 10",
-  );
-  const { exitCode } = exec(withIngress, "curl -s -m 2 -H 'Host: web.example' http://worker-1/");
-  const address = printedBy(withIngress, "kubectl get ingress web -o jsonpath='{.status.loadBalancer.ingress[0].ip}'");
-  return exitCode === 0 || address !== "" ? "works" : "nothing";
 }
 
 export const experiments: Experiments = {
@@ -96,8 +73,5 @@ export const experiments: Experiments = {
   "load-balancing-dr-address": () => ipvsLegs("dr").request.to,
   "load-balancing-needs-address": () => ipvsLegs("dr").reply.from,
   "load-balancing-listener": nodePortListener,
-  "load-balancing-empty-node": callNodeWithoutPod,
   "load-balancing-port-80": () => tryCreateService("kubectl create service nodeport wish --tcp=80 --node-port=80"),
-  "load-balancing-second-address": requestSecondAddress,
-  "load-balancing-no-controller": ingressWithoutController,
 };

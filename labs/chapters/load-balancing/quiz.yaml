@@ -58,6 +58,16 @@ empty-node:
   options: [answers, refuses, silent]
   right: answers
   misconceptions: { refuses: node-port-needs-a-pod, silent: node-port-is-a-listener }
+  section: from-outside
+  run:
+    cluster: { workers: 2 }
+    setup:
+      - kubectl run web --image=hashicorp/http-echo:1.0 --overrides='{"spec":{"nodeName":"worker-1"}}' -- -text=web
+      - kubectl create service nodeport web --tcp=80:5678 --node-port=30080; kubectl set selector service web run=web
+      - sleep 10
+    steps:
+      [kubectl get pod web -o 'custom-columns=NAME:.metadata.name, NODE:.spec.nodeName', curl -sS -m 2 worker-2:30080]
+    marks: { answers: ^web$, refuses: 'curl: \(7\)', silent: 'curl: \(28\)' }
 
 minion:
   claims: [000-74]
@@ -73,7 +83,7 @@ one-pod:
   unit: count
   right: 1
   misconceptions: [[2, containers-are-balanced]]
-  section: one-pod-gets-everything
+  section: endpoints
   run:
     files:
       pod.yaml: |
@@ -99,6 +109,15 @@ no-controller:
   options: [works, nothing, refused]
   right: nothing
   misconceptions: { works: ingress-works-alone, refused: any-port-will-do }
+  section: ingress
+  run:
+    setup: [kubectl run web --image=nginx:1.27 --port=80 --expose, sleep 10]
+    steps:
+      - kubectl create ingress web --rule='web.example/*=web:80'
+      - sleep 60
+      - kubectl get ingress web
+      - "curl -sS -m 2 -H 'Host: web.example' worker-1"
+    marks: { works: Welcome to nginx, nothing: 'web\.example +80 ', refused: "^[Ee]rror" }
 
 second-address:
   kind: predict-run
@@ -107,6 +126,13 @@ second-address:
   options: [works, shares, waits]
   right: waits
   misconceptions: { works: balancers-are-free, shares: ingress-works-alone }
+  section: from-outside
+  run:
+    cluster: { workers: 1, loadBalancers: [203.0.113.10] }
+    setup: [kubectl create service loadbalancer first --tcp=80, sleep 5]
+    steps: [kubectl create service loadbalancer second --tcp=80, sleep 60, kubectl get services first second]
+    marks:
+      { works: '^second .* 203\.0\.113\.(?!10 )', shares: '^second .* 203\.0\.113\.10 ', waits: ^second .*<pending> }
 
 kept-open:
   kind: predict-run
@@ -169,6 +195,7 @@ by-path:
   options: [proxy, selectors, tcp]
   right: proxy
   misconceptions: { selectors: every-balancer-reads-urls, tcp: every-balancer-reads-urls }
+  section: four-layers-in-every-request
 
 nginx-retry:
   kind: predict-run
@@ -319,9 +346,10 @@ pooled-proxy:
 proxy-at-layer-four:
   options: [algorithm, addresses, layer]
   right: layer
+  section: part-3-a-server-for-each-request
   run:
     cluster: { workers: 1 }
-    commands:
+    setup:
       - for pod in a b; do kubectl run $pod --image=gcr.io/google-samples/hello-app:1.0 --port=8080 --expose; done
       - |-
         cat > haproxy.cfg <<'EOF'
@@ -356,8 +384,10 @@ proxy-at-layer-four:
           volumes: [{ name: config, configMap: { name: proxy } }]
         EOF
       - sleep 10
-      - for port in 8004 8007; do kubectl exec proxy -c client -- curl -s "localhost:$port/?[1-4]" | grep Hostname | sort -u | wc -l; done
-    matches: ^1\n2$
+    steps:
+      - "kubectl exec proxy -c client -- curl -s 'localhost:8004/?[1-4]' | grep Hostname | sort | uniq -c # mode tcp"
+      - "kubectl exec proxy -c client -- curl -s 'localhost:8007/?[1-4]' | grep Hostname | sort | uniq -c # mode http"
+    marks: ["4 Hostname: a", "2 Hostname: a", "2 Hostname: b"]
 
 reach-several-pods:
   kind: command

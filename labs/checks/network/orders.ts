@@ -9,6 +9,8 @@ export interface OrderTest {
   readonly client: string;
   /** Without one, the client is outside the cluster, and calls the host with which each path begins. */
   readonly service?: string;
+  /** Where a client outside the cluster sends the requests for all hosts, as if DNS said so. */
+  readonly address?: string;
   /** That of the Service, if it is not `default`. */
   readonly namespace?: string;
   readonly count?: number;
@@ -38,10 +40,18 @@ const RESPONSE = /(?:Hostname: (\S+)\n)?=(\d+) (\d{3}) (\d+)/g;
 
 /** The servers must name their Pod as hello-app does. */
 export function sendOrders(world: World, test: OrderTest): readonly SentOrder[] {
-  const { client, service, namespace, count = DEFAULT_COUNT, limitSeconds } = test;
+  return runOrders(world, test).orders;
+}
+
+/** Also returns the world after the requests, whose trace has their packets. */
+export function runOrders(
+  world: World,
+  test: OrderTest,
+): { readonly orders: readonly SentOrder[]; readonly later: World } {
+  const { client, service, count = DEFAULT_COUNT, limitSeconds } = test;
   const overlaps = limitSeconds !== undefined;
   const connections = overlaps ? count : Math.min(count, connectionsOf(world, client));
-  if (connections === 0) return [];
+  if (connections === 0) return { orders: [], later: world };
   const paths = Object.keys(test.paths ?? {});
   const hosts = [...new Set(paths.map((path) => splitHost(path).host))];
   // A client shares no connection between hosts.
@@ -50,25 +60,31 @@ export function sendOrders(world: World, test: OrderTest): readonly SentOrder[] 
     const first = Math.max(0, hosts.indexOf(splitHost(path).host)) * connections;
     return { path, connection: first + Math.floor((index * connections) / count) };
   }).toSorted((one, other) => one.connection - other.connection);
-  const address = namespace === undefined ? service : `${service}.${namespace}`;
+  const address = addressOf(test);
   const work = overlaps ? "%{time_total}" : "1";
   const calls = [...new Set(planned.map(({ connection }) => connection))].map((number) => {
     const own = planned.filter(({ connection }) => connection === number).map(({ path }) => splitHost(path));
     const host = own[0]?.host ?? "";
     const curl = `curl -s -m ${TIMEOUT_SECONDS} -w '=${number} %{http_code} ${work} '`;
-    if (service === undefined) return [curl, ...own.map(({ path }) => host + path)].join(" ");
+    if (address === undefined) return [curl, ...own.map(({ path }) => host + path)].join(" ");
     const words = [...(host === "" ? [] : [`-H 'Host: ${host}'`]), ...own.map(({ path }) => address + path)];
-    return `kubectl exec ${client} -- ${curl} ${words.join(" ")}`;
+    return [...(service === undefined ? [] : [`kubectl exec ${client} --`]), curl, ...words].join(" ");
   });
   const line = overlaps ? overlap(calls) : calls.join("; ");
   const { stdout, world: later } = observe(world, line);
   logUnrecorded(world, later);
   // A slow response arrives after those of later connections.
   const responses = [...stdout.matchAll(RESPONSE)].toSorted((one, other) => Number(one[2]) - Number(other[2]));
-  return planned.map((order, index) => {
+  const orders = planned.map((order, index) => {
     const [, pod = "", , status = 0, amount = 0] = responses[index] ?? [];
     return { ...order, pod, status: Number(status), work: Number(amount) };
   });
+  return { orders, later };
+}
+
+function addressOf({ service, namespace, address }: OrderTest): string | undefined {
+  if (service === undefined) return address;
+  return namespace === undefined ? service : `${service}.${namespace}`;
 }
 
 function splitHost(url: string): { readonly host: string; readonly path: string } {

@@ -258,7 +258,6 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   linked: ["across", "builds", "deletes", "file", "image", "namespace", "steps"],
   memory: [],
   placement: ["show"],
-  queues: ["proxy", "notes", "servers", "long"],
   reach: ["deployment", "places", "client", "backend"],
   relay: ["label", "follow", "show", "control"],
   replicas: ["groups", "show", "marks", "axisSeconds"],

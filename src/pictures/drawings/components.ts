@@ -35,7 +35,6 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   placement: () => import("./scheduling/placement/drawing.tsx"),
   plugboard: () => import("./network/plugboard/drawing.tsx"),
   pool: () => import("./addresses/pool/drawing.tsx"),
-  queues: () => import("./traffic/queues/drawing.tsx"),
   quorum: () => import("./control-plane/quorum/drawing.tsx"),
   raft: () => import("./control-plane/raft/drawing.tsx"),
   ranking: () => import("./scheduling/ranking/drawing.tsx"),

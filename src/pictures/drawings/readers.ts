@@ -49,7 +49,6 @@ import { provisioningReader } from "./storage/provisioning/reader.ts";
 import { pullsReader } from "./releases/pulls/reader.ts";
 import { quarantineReader } from "./security/quarantine/reader.ts";
 import { queriesReader } from "./monitoring/queries/reader.ts";
-import { queuesReader } from "./traffic/queues/reader.ts";
 import { quorumReader } from "./control-plane/quorum/reader.ts";
 import { raftReader } from "./control-plane/raft/reader.ts";
 import { rankingReader } from "./scheduling/ranking/reader.ts";
@@ -136,7 +135,6 @@ export const READERS: Readonly<Record<string, object>> = {
   pulls: pullsReader,
   quarantine: quarantineReader,
   queries: queriesReader,
-  queues: queuesReader,
   quorum: quorumReader,
   raft: raftReader,
   ranking: rankingReader,

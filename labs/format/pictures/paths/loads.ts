@@ -1,5 +1,5 @@
 import type { OrderTest } from "../../../checks/network/orders.ts";
-import { byName, choice, integer, list, name } from "../../schema/schema-parts.ts";
+import { byName, choice, integer, list, name, text } from "../../schema/schema-parts.ts";
 import { labFormatText } from "../../text/catalog.ts";
 import type { PictureFormat } from "../format.ts";
 
@@ -8,7 +8,7 @@ export interface LoadsOptions extends OrderTest {
   readonly proxies?: readonly string[];
   readonly goal?: "overload";
   readonly checks?: Readonly<Record<string, string>>;
-  readonly show?: "endpoints";
+  readonly show?: "endpoints" | "open";
 }
 
 const REQUESTS_MAX = 24;
@@ -19,8 +19,9 @@ export const loadsFormat: PictureFormat<LoadsOptions> = {
   fields: {
     client: name("A Pod with curl. It opens one connection, or as many as connections in the ConfigMap of its name."),
     service: name(
-      "The Service that it calls. Without one, the client is outside the cluster and calls the hosts in paths, and each app has a Service of its name.",
+      "The Service that it calls. Without one, the client is outside the cluster and calls the hosts in paths, which are nodes or load balancers.",
     ),
+    address: text("The load balancer at which a client outside the cluster calls all hosts, if they are names."),
     namespace: name("That of the Service and the proxies. Defaults to default."),
     apps: list("The Pods that respond, which must run hello-app.", name("Their label app."), 1),
     proxies: list(
@@ -39,12 +40,15 @@ export const loadsFormat: PictureFormat<LoadsOptions> = {
       "With paths, for each app.",
       name("The check that fills its outline. By default, that takes all checks."),
     ),
-    show: choice("Adds each Pod's labels, and whether the Service's EndpointSlices list it.", ["endpoints"]),
+    show: choice(
+      "endpoints adds each Pod's labels, and whether the Service's EndpointSlices list it. open, which is for figures, draws the requests of their steps until each has its response.",
+      ["endpoints", "open"],
+    ),
   },
-  validate: ({ service, apps, paths = {} }, { hasCode }) => {
+  validate: ({ service, apps, paths = {}, show }, { hasCode }) => {
     const urls = Object.keys(paths);
     const hasHosts = urls.length > 0 ? urls.every((url) => !url.startsWith("/")) : hasCode === true;
-    return service !== undefined || (hasHosts && apps.length <= 2)
+    return service !== undefined || show === "open" || (hasHosts && apps.length <= 2)
       ? []
       : [{ path: [], message: labFormatText.loadsWithoutService() }];
   },

@@ -22,12 +22,13 @@ const METHOD_TEXTS = {
 
 export function Balancers({ loads, layout }: LoadsScene): ReactNode {
   const { service, hub, width } = layout;
-  const { upstream, proxies } = loads;
+  const { upstream } = loads;
   const noteX = service.x + service.width + 10;
   const room = width - noteX;
   // A key with a domain is too long to be shown.
   const pairs = loads.selector.map((pair) => pair.replace(/^.*\/.*: /, ""));
-  const selects = [loadsText.selects(), ...(loads.hides?.selector === true ? ["?"] : pairs)];
+  const hasSelector = !loads.isFigure || loads.hides !== undefined;
+  const selects = hasSelector ? [loadsText.selects(), ...(loads.hides?.selector === true ? ["?"] : pairs)] : [];
   return (
     <>
       {upstream?.kind === "loop" && (
@@ -39,35 +40,45 @@ export function Balancers({ loads, layout }: LoadsScene): ReactNode {
         />
       )}
       <Client loads={loads} layout={layout} />
-      <Station box={service} names={serviceNames(loads.service)} note={loadsText.layer({ layer: 4 })} isService />
+      {loads.service !== "" && (
+        <Station box={service} names={serviceNames(loads.service)} note={loadsText.layer({ layer: 4 })} isService />
+      )}
       {selects.map((text, line) => (
         <Text key={text} x={noteX} y={12 + line * LINE} text={text} room={room} anchor="start" ink={INK.quiet} />
       ))}
       {upstream?.kind === "service" && (
         <Station box={hub} names={serviceNames(upstream.name)} note={loadsText.atRandom()} isService />
       )}
-      {proxies.map((proxy, index) => (
-        <Station
-          key={proxy.name}
-          box={layout.proxies[index] ?? hub}
-          names={proxy.kind === "ingress" ? [loadsText.controller()] : [`app: ${proxy.name}`, proxy.name]}
-          note={roleOf(loads, proxy)}
-          ink={inkOf(proxy)}
-        />
-      ))}
+      <Proxies loads={loads} layout={layout} />
     </>
   );
 }
 
-export function Client({ loads, layout: { client } }: LoadsScene): ReactNode {
+export function Proxies({ loads, layout }: LoadsScene): ReactNode {
+  return loads.proxies.map((proxy, index) => {
+    // A level's Service finds the proxy by this label.
+    const names = [...(loads.isFigure ? [] : [`app: ${proxy.name}`]), proxy.name];
+    return (
+      <Station
+        key={proxy.name}
+        box={layout.proxies[index] ?? layout.hub}
+        names={proxy.kind === "ingress" ? [loadsText.controller()] : names}
+        note={roleOf(loads, proxy)}
+        ink={inkOf(proxy)}
+      />
+    );
+  });
+}
+
+export function Client({ loads, layout: { client, entrances } }: LoadsScene): ReactNode {
+  const isOutside = entrances !== undefined;
+  const name = isOutside
+    ? { x: client.x - 26, y: client.y, anchor: "end" as const }
+    : { x: client.x, y: client.y + 27 };
   return (
     <>
-      {loads.entrances.length > 0 ? (
-        <Laptop {...client} color={INK.plain} />
-      ) : (
-        <Pod {...client} radius={18} color={INK.quiet} />
-      )}
-      <Label x={client.x} y={client.y + 27} font="bold">
+      {isOutside ? <Laptop {...client} color={INK.plain} /> : <Pod {...client} radius={18} color={INK.quiet} />}
+      <Label {...name} font="bold">
         {loads.client}
       </Label>
     </>
@@ -82,7 +93,7 @@ export function roleOf({ upstream }: Loads, { isReady, isSelected, layer }: Load
   return method === undefined ? loadsText.proxy({ layer }) : loadsText[METHOD_TEXTS[method]]();
 }
 
-export function serviceNames(name: string): readonly string[] {
+function serviceNames(name: string): readonly string[] {
   return [`Service ${name}`, "Service"];
 }
 
@@ -98,6 +109,8 @@ interface StationProps {
   readonly names: readonly string[];
   readonly note: string | readonly string[];
   readonly ink?: string;
+  /** What `--name-color` is. */
+  readonly color?: string;
   readonly isService?: boolean;
   readonly isMissing?: boolean;
 }
@@ -107,12 +120,14 @@ export function Station({
   names,
   note,
   ink = LAYER_4,
+  color = "violet",
   isService = false,
   isMissing = false,
 }: StationProps): ReactNode {
   const { x, y } = centerOf(box);
+  const hasName = box.height > 2 * LINE;
   return (
-    <g data-color="violet">
+    <g data-color={color}>
       <rect
         className="sheet-tint"
         {...box}
@@ -122,8 +137,8 @@ export function Station({
         strokeWidth={1.75}
         strokeDasharray={isMissing ? "5 4" : undefined}
       />
-      <Text x={x} y={y - 8} text={names} room={box.width} font="bold" ink={ink} />
-      <Text x={x} y={y + 7} text={note} room={box.width} />
+      {hasName && <Text x={x} y={y - 8} text={names} room={box.width} font="bold" ink={ink} />}
+      <Text x={x} y={hasName ? y + 7 : y} text={note} room={box.width} />
     </g>
   );
 }

@@ -4,6 +4,7 @@ import { loadsText } from "../../../text/loads.ts";
 import { spreadText } from "../../../text/spread.ts";
 import { Expression, type Mood } from "../../kit/cluster/face.tsx";
 import { LINE } from "../../kit/layout/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
 import { Pod } from "../../kit/shapes/shapes.tsx";
 import { INK } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
@@ -13,10 +14,11 @@ import { notesOf } from "./notes.ts";
 
 const COLORS = ["violet", "teal", "orange", "pink"];
 const WALL = 3;
+const NODE_PADDING = 24;
 
-/** An order has the color of the Pod that must serve its path. */
-export function colorOf({ pods }: Loads, path = ""): string {
-  return COLORS[pods.findIndex(({ wantedPaths }) => wantedPaths.includes(path))] ?? "blue";
+/** Apps that must serve certain paths differ in color, and so do their orders. A figure's `names` take precedence. */
+export function colorOf({ pods }: Loads, app: string): string {
+  return COLORS[pods.findIndex((pod) => pod.app === app && pod.wantedPaths.length > 0)] ?? "blue";
 }
 
 interface Props extends LoadsScene {
@@ -31,11 +33,12 @@ export function PodCup(props: Props): ReactNode {
   const half = cup.width / 2 + WALL;
   const center = { x: 0, y: floor + WALL + podRadius };
   const nameY = center.y + podRadius + LINE / 2;
+  const named = useNames();
   const mood = moodOf(own);
   const inks: Partial<Record<Mood, string>> = loads.unit === "paths" ? {} : { waiting: INK.quiet, angry: INK.bad };
   const ink = inks[mood] ?? "var(--name-color)";
   return (
-    <g transform={`translate(${podX(props, pod.name)})`} data-color={colorOf(loads, pod.wantedPaths[0])}>
+    <g transform={`translate(${podX(props, pod.name)})`} data-color={colorOf(loads, pod.app)} {...named(pod.app)}>
       <path
         d={`M${-half} ${floor - cup.height}V${floor - 5}q0 8 8 8H${half - 8}q8 0 8-8V${floor - cup.height}`}
         fill={ink === INK.bad ? "var(--bad-soft)" : "var(--sunken)"}
@@ -56,8 +59,8 @@ export function PodCup(props: Props): ReactNode {
       <Text
         x={0}
         y={nameY}
-        text={pod.isNew ? `${pod.label} (${spreadText.created()})` : pod.label}
-        room={column}
+        text={namesOf(loads, pod)}
+        room={layout.entrances === undefined ? column : column - NODE_PADDING}
         font="code"
       />
       {notesOf(loads, pod).map((note, index) => (
@@ -67,13 +70,21 @@ export function PodCup(props: Props): ReactNode {
   );
 }
 
+function namesOf({ isFigure }: Loads, { label, isNew, exposure }: LoadPodMark): readonly string[] {
+  if (isNew) return [`${label} (${spreadText.created()})`];
+  return isFigure || exposure.length === 0
+    ? [label]
+    : [`${label}: ${exposure.join(" ")}`, `${label}: ${exposure.at(-1)}`, label];
+}
+
 function moodOf(own: readonly OrderMark[]): Mood {
   if (own.length === 0) return "waiting";
   return own.some(({ isBad }) => isBad) ? "angry" : "happy";
 }
 
-function totalsOf({ loads: { unit }, own }: Props): readonly string[] {
+function totalsOf({ loads: { unit, stream }, own }: Props): readonly string[] {
   const count = own.reduce((sum, { work }) => sum + work, 0);
   if (count === 0) return [spreadText.idle(), "0"];
+  if (stream !== undefined) return [loadsText.open({ count }), String(count)];
   return [unit === "seconds" ? loadsText.seconds({ count }) : String(count)];
 }

@@ -12,12 +12,14 @@ import { Balancers, roleOf } from "./balancers.tsx";
 import { Connections } from "./connections.tsx";
 import { LoadControls } from "./controls.tsx";
 import { PodCup } from "./cups.tsx";
-import { Entrances, exposureText, labelsOf } from "./entrances.tsx";
+import { describeEntrances, Entrances, Nodes } from "./entrances.tsx";
 import { GoalLabels, GoalOutlines } from "./goals.tsx";
 import { failurePoint, layOut } from "./layout.ts";
 import type { Loads } from "./model.ts";
+import { arrivedOf, ordersAt } from "./moment.ts";
 import { notesOf } from "./notes.ts";
-import { Orders, wayOf } from "./orders.tsx";
+import { Orders } from "./orders.tsx";
+import { Tallies } from "./tallies.tsx";
 
 const OPEN: Verdict = { isSolved: false, passed: [] };
 /** An overload that the task asks for is drawn as a success. */
@@ -27,9 +29,10 @@ export function Drawing({ data: loads, size, share, verdict, ...handles }: Drawi
   const played = share === 1 ? (verdict ?? { ...OPEN, isSolved: loads.isSolved === true }) : OPEN;
   const layout = layOut(loads, size);
   const scene = { loads, layout };
-  const arrived = loads.orders.filter((_, index) => wayOf(loads, index, share) === 1);
-  const isOutside = loads.entrances.length > 0;
-  // Outside the cluster, a failed request lies below the entrance that it tried, and needs no sign.
+  const shown = ordersAt(loads, share);
+  const arrived = arrivedOf(shown);
+  const isOutside = loads.entrances !== undefined;
+  // Outside the cluster, a failed request lies at the entrance that it tried, and needs no sign.
   const failure = isOutside ? "" : failureOf({ ...loads, orders: arrived });
   const Route = isOutside ? Entrances : Balancers;
   const failed = failurePoint(scene);
@@ -43,13 +46,15 @@ export function Drawing({ data: loads, size, share, verdict, ...handles }: Drawi
           aria-label={describe(loads)}
           style={played.isSolved && loads.wantsOverload ? WANTED_DAMAGE : undefined}
         >
+          <Nodes {...scene} />
           <GoalOutlines {...scene} verdict={played} />
-          {layout.isFlat ? null : <Connections {...scene} />}
+          {layout.isFlat ? null : <Connections {...scene} shown={shown} />}
           {loads.pods.map((pod) => (
             <PodCup key={pod.name} {...scene} pod={pod} own={arrived.filter((order) => order.pod === pod.name)} />
           ))}
-          <Orders {...scene} share={share} />
+          <Orders {...scene} shown={shown} share={share} />
           {layout.isFlat ? null : <Route {...scene} />}
+          {loads.isFigure && !isOutside && <Tallies {...scene} shown={shown} />}
           <GoalLabels {...scene} verdict={played} />
           {failure !== "" && (
             <>
@@ -65,7 +70,7 @@ export function Drawing({ data: loads, size, share, verdict, ...handles }: Drawi
             </>
           )}
         </g>
-        <LoadControls {...scene} handles={handles} />
+        {loads.isFigure ? null : <LoadControls {...scene} handles={handles} />}
       </Svg>
     </div>
   );
@@ -87,12 +92,13 @@ function describe(loads: Loads): string {
   const { orders, pods, proxies } = loads;
   return [
     spreadText.connections({ count: new Set(orders.map(({ connection }) => connection)).size }),
-    ...loads.entrances.map((entrance) => [...labelsOf(entrance), entrance.app, exposureText(entrance)].join(", ")),
+    ...describeEntrances(loads),
     ...proxies.map((proxy) => `${proxy.name}, ${roleOf(loads, proxy)}`),
     ...pods.flatMap((pod) => [
       loadsText.load({ name: pod.label, count: orders.filter((order) => order.pod === pod.name).length }),
+      ...pod.exposure,
       ...notesOf(loads, pod).map(([text = ""]) => text),
-      pod.wantedPaths.length > 0 ? loadsText.goal({ wanted: pod.wantedPaths.join(", ") }) : "",
+      pod.wantedPaths.length > 0 && !loads.isFigure ? loadsText.goal({ wanted: pod.wantedPaths.join(", ") }) : "",
     ]),
     failureOf(loads),
   ]

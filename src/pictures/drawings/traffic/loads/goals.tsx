@@ -3,11 +3,10 @@ import type { ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
 import type { Verdict } from "../../contract.ts";
-import { fit, LINE } from "../../kit/layout/fit.ts";
+import { fit, LINE, widthOf } from "../../kit/layout/fit.ts";
 import { GoalBadge, GoalLabel, GoalOutline, isGoalMet } from "../../kit/shapes/goal.tsx";
-import { labelsOf } from "./entrances.tsx";
 import { podX, type LoadsScene } from "./layout.ts";
-import type { Loads } from "./model.ts";
+import type { Loads, LoadPodMark } from "./model.ts";
 import { commonStart } from "./notes.ts";
 
 interface Mark {
@@ -19,6 +18,7 @@ interface Mark {
 type Props = LoadsScene & { readonly verdict: Verdict };
 
 const MARGIN = 2;
+const MARGIN_ON_NODE = 8;
 /** The share of the width at which a label lies between the connections to the first two of three Pods. */
 const BETWEEN_STRANDS = 0.36;
 const BADGE_INSET = 10;
@@ -47,21 +47,21 @@ export function GoalLabels({ verdict, ...scene }: Props): ReactNode {
 
 function marksOf(scene: LoadsScene): readonly Mark[] {
   const { loads, layout } = scene;
-  const { width, height, floor, cup, column } = layout;
+  const { width, bottom, floor, cup, column } = layout;
   const rim = floor - cup.height;
   const across = { x: MARGIN, width: width - 2 * MARGIN };
-  const down = { y: rim - MARGIN, height: height - rim };
-  const y = height - MARGIN - LINE / 2 - 2;
-  if (loads.entrances.length > 0 && !layout.isFlat) return entranceMarks(scene);
+  const down = { y: rim - MARGIN, height: bottom - rim };
+  const y = bottom - MARGIN - LINE / 2 - 2;
+  if (loads.isFigure) return [];
   if (loads.unit === "paths")
-    return loads.pods.map(({ name, wantedPaths, check }) => {
-      const x = podX(scene, name);
-      const room = column - 2 * MARGIN;
+    return loads.pods.map((pod) => {
+      const x = podX(scene, pod.name);
+      const room = column - 2 * (layout.entrances === undefined ? MARGIN : MARGIN_ON_NODE);
       const box = { ...down, x: x - room / 2, width: room };
-      const wanted = commonStart(wantedPaths);
+      const wanted = wantedPathsOf(loads, pod, room);
       const text = goalOf(wanted, room);
       // Without "Goal:", the label has a flag on its left.
-      return { box, label: { x: text === wanted ? x + FLAG_SHIFT : x, y, text }, check };
+      return { box, label: { x: text === wanted ? x + FLAG_SHIFT : x, y, text }, check: pod.check };
     });
   if (!loads.wantsOverload)
     return [{ box: { ...across, ...down }, label: { x: width / 2, y, text: goalOf(wantedLoadOf(loads), width) } }];
@@ -71,14 +71,13 @@ function marksOf(scene: LoadsScene): readonly Mark[] {
   return [{ box, label: { x: width * BETWEEN_STRANDS, y: centerOf(box).y, text } }];
 }
 
-function entranceMarks({ loads, layout }: LoadsScene): readonly Mark[] {
-  return loads.entrances.flatMap((entrance, index) => {
-    const box = layout.entrances[index]?.entrance;
-    if (box === undefined) return [];
-    const { x, y } = centerOf(box);
-    const label = { x, y: y - 8, text: goalOf(labelsOf(entrance)[0], box.width) };
-    return [{ box, label, check: entrance.check }];
-  });
+/** A node port is the same on every node. */
+function wantedPathsOf({ orders }: Loads, { wantedPaths }: LoadPodMark, room: number): string {
+  const entry = orders.find(({ path }) => wantedPaths.includes(path))?.entry;
+  const port = entry?.balancer === undefined ? entry?.port : undefined;
+  if (port === undefined) return commonStart(wantedPaths);
+  const wanted = loadsText.everyNode({ port });
+  return widthOf(loadsText.goal({ wanted }), "bold") <= room ? wanted : loadsText.port({ port });
 }
 
 function wantedLoadOf({ limit, unit, orders, pods }: Loads): string {

@@ -7,13 +7,17 @@ import type { SentOrder } from "@workbook/labs";
 /** What the reader hands to the drawing. */
 export interface Loads extends LoadRoute {
   readonly client: string;
-  /** The name of the Service that the client calls, or "" if the client is outside the cluster. */
+  /** The name of the Service that the client calls, or "" if it calls a proxy itself or is outside the cluster. */
   readonly service: string;
-  /** One for each app if the client is outside the cluster, and otherwise none. */
-  readonly entrances: readonly Entrance[];
+  /** Set if the client is outside the cluster. */
+  readonly entrances: Entrances | undefined;
+  /** Set if the orders have times. A cup then holds only those that still wait for their response. */
+  readonly stream: Stream | undefined;
+  /** A figure has no goal. It opens each connection as it plays, and counts them. */
+  readonly isFigure: boolean;
   readonly orders: readonly OrderMark[];
   readonly pods: readonly LoadPodMark[];
-  /** What the task judges: each Pod's number of orders, its seconds of work, or the URL paths that it gets. */
+  /** What the task judges: each Pod's number of orders, its seconds of work, or the URL paths that it gets. A stream is drawn like seconds. */
   readonly unit: "orders" | "seconds" | "paths";
   /** The most work that one Pod may get, if the task sets a limit. */
   readonly limit: number | undefined;
@@ -34,11 +38,26 @@ export interface OrderMark extends SentOrder {
   readonly workBefore: number;
   /** Whether it is beyond its Pod's limit, or at the wrong Pod. */
   readonly isBad: boolean;
+  /** In a stream, when it was sent and how long its response took. */
+  readonly span?: Readonly<Record<"at" | "millis", number>>;
+  /** How it came in from outside the cluster. */
+  readonly entry?: Entry | undefined;
+}
+
+/** Times in milliseconds. */
+export interface Stream {
+  readonly length: number;
+  /** From when the run repeats. A Pod's share of the orders is counted from there. */
+  readonly repeatsAt: number;
 }
 
 /** A Pod that can get orders. */
 export interface LoadPodMark {
   readonly name: string;
+  readonly app: string;
+  readonly node: string | undefined;
+  /** For a client outside the cluster, the type of the Service that has its app's name, and `<pending>` if that waits for an address. */
+  readonly exposure: readonly string[];
   /** The text below it: its name, or its app's name if its own is generated. */
   readonly label: string;
   /** Whether it has joined or replaced the Pods with which the lab began. */
@@ -50,34 +69,35 @@ export interface LoadPodMark {
   readonly port: number | undefined;
   /** Its Kubernetes labels, each as `key: value`. */
   readonly labels: readonly string[];
-  /** Whether an EndpointSlice of the Service lists it. */
+  /** Whether an EndpointSlice of the Service lists it, and does so as ready. */
   readonly isListed: boolean;
+  readonly isReady: boolean;
   /** The URL paths that the task wants its app to get. */
   readonly wantedPaths: readonly string[];
   /** The id of the lab's check for it. The dashed outline around it is filled once that check passes. */
   readonly check: string | undefined;
 }
 
-/** Where a client outside the cluster calls an app, and the Service that should receive it. */
-export interface Entrance {
-  readonly app: string;
-  /** Whether the client calls a node, or a load balancer. */
-  readonly kind: "nodes" | "balancer";
-  /** The port of the nodes, or the address of the load balancer. */
-  readonly address: string;
-  /** The URLs that the client requests here, such as `worker-1:30080/`. */
-  readonly paths: readonly string[];
-  /** The id of the lab's check for it. The dashed outline around it is filled once that check passes. */
-  readonly check: string | undefined;
-  /** Undefined if the app has no Service. */
-  readonly service: Exposure | undefined;
+/** The ways into the cluster that exist, and those that the client tries in vain. */
+export interface Entrances {
+  readonly nodes: readonly string[];
+  /** Each is open on every node, or on none. */
+  readonly ports: readonly Entrance[];
+  readonly balancers: readonly Entrance[];
 }
 
-/** How a Service is exposed. */
-export interface Exposure {
-  readonly type: string;
-  /** The port of a NodePort Service, or `<pending>` for a LoadBalancer that has no address. */
-  readonly detail?: string;
+export interface Entrance {
+  /** The number of a node port, or the IP address of a load balancer. */
+  readonly address: string;
+  /** The Service that has it, if any: the app that it selects, and whether its `externalTrafficPolicy` is `Local`. */
+  readonly service: { readonly name: string; readonly app: string; readonly isLocal: boolean } | undefined;
+}
+
+/** The addresses of the entrances that an order has passed. A part is undefined if the order did not come there. */
+export interface Entry {
+  readonly balancer: string | undefined;
+  readonly node: string | undefined;
+  readonly port: string | undefined;
 }
 
 /** What lies between the client and the Pods. */
@@ -87,6 +107,8 @@ export interface LoadRoute {
   readonly proxies: readonly LoadProxyMark[];
   /** Where the selected proxy sends its requests. */
   readonly upstream: Upstream | undefined;
+  /** The addresses that it holds. */
+  readonly backends: readonly string[];
 }
 
 /** A proxy or an ingress controller that the Service can select instead of the Pods. */
@@ -96,7 +118,8 @@ export interface LoadProxyMark {
   /** Layer 4 forwards TCP connections, and layer 7 HTTP requests. */
   readonly layer: 4 | 7;
   readonly isReady: boolean;
-  /** Whether the Service's selector matches it. */
+  readonly node: string | undefined;
+  /** Whether the Service's selector matches it. Without a Service, it counts as selected. */
   readonly isSelected: boolean;
 }
 

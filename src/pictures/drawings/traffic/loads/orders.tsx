@@ -4,33 +4,35 @@ import { interpolate, type Point, pointAlong } from "../../../views/geometry.ts"
 import { Expression, Face, type Mood } from "../../kit/cluster/face.tsx";
 import { progress } from "../../kit/layout/motion.ts";
 import { around } from "../../kit/layout/seats.ts";
+import { useNames } from "../../kit/shapes/names.ts";
 import { INK } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
-import { legsOf } from "./connections.tsx";
+import { DROP, legsOf, progressOn } from "./connections.tsx";
 import { colorOf } from "./cups.tsx";
 import { type LoadsScene, seatOf } from "./layout.ts";
-import type { Loads, OrderMark } from "./model.ts";
+import type { OrderMark } from "./model.ts";
+import type { ShownOrder } from "./moment.ts";
 
-/** The share of the run for which an order travels, and the share of that after which it drops into its cup. */
-const TRAVEL = 0.35;
-const DROP = 0.8;
 const ORIGIN = { x: 0, y: 0 };
 const LABEL_HEIGHT = 13;
 
-/** How far an order has come, from 0 to 1. */
-export function wayOf({ orders }: Loads, index: number, share: number): number {
-  const start = ((1 - TRAVEL) * index) / orders.length;
-  return progress(share, start, start + TRAVEL);
+interface Props extends LoadsScene {
+  readonly shown: readonly ShownOrder[];
+  readonly share: number;
 }
 
-export function Orders({ share, ...scene }: LoadsScene & { readonly share: number }): ReactNode {
-  return scene.loads.orders.map((order, index) => {
-    const way = wayOf(scene.loads, index, share);
-    if (way === 0 || (way < 1 && scene.layout.isFlat)) return null;
+export function Orders({ shown, share, ...scene }: Props): ReactNode {
+  return shown.map(({ index, order, way, size }) => {
+    if (way < 1 && scene.layout.isFlat) return null;
     const { x, y } = positionOf(scene, order, way);
+    const isSeated = share === 1 && !scene.loads.isFigure;
     return (
-      <g key={index} className={share === 1 ? "loads-seated" : undefined} style={{ translate: `${x}px ${y}px` }}>
-        <Order {...scene} order={order} hasArrived={way === 1} />
+      <g
+        key={index}
+        className={isSeated ? "loads-seated" : undefined}
+        style={{ translate: `${x}px ${y}px`, scale: size }}
+      >
+        <Order {...scene} order={order} way={way} />
       </g>
     );
   });
@@ -43,15 +45,28 @@ function positionOf(scene: LoadsScene, order: OrderMark, way: number): Point {
 
 interface OrderProps extends LoadsScene {
   readonly order: OrderMark;
-  readonly hasArrived: boolean;
+  readonly way: number;
 }
 
-function Order({ loads, layout: { cup }, order, hasArrived }: OrderProps): ReactNode {
+/** From outside, the path of an order shows only once a layer 7 proxy has read it. */
+function showsPath({ order, way, ...scene }: OrderProps): boolean {
+  if (scene.loads.unit !== "paths") return false;
+  return (
+    order.entry === undefined || progressOn(scene, { order, way }).some(({ isSplit, reach }) => isSplit && reach > 0)
+  );
+}
+
+function Order(props: OrderProps): ReactNode {
+  const { loads, layout, order, way } = props;
+  const { cup } = layout;
   const { unit } = loads;
+  const hasArrived = way === 1;
   const { path, work, pod } = order;
   const isBad = hasArrived && order.isBad;
   const mood: Mood = isBad ? "angry" : "happy";
-  if (!hasArrived && unit !== "paths") return <Face {...ORIGIN} radius={10} mood="waiting" />;
+  const app = loads.pods.find(({ wantedPaths }) => wantedPaths.includes(path))?.app ?? "";
+  const named = useNames();
+  if (!hasArrived && !showsPath(props)) return <Face {...ORIGIN} radius={10} mood="waiting" />;
   if (hasArrived && pod === "") return <Face {...ORIGIN} radius={10} mood="dead" />;
   if (unit === "orders") return <Face {...ORIGIN} radius={cup.pitch * 0.45} mood={mood} />;
   const block = around(ORIGIN, cup.width - 2, Math.max(1, work * cup.pitch - 1.5));
@@ -65,7 +80,7 @@ function Order({ loads, layout: { cup }, order, hasArrived }: OrderProps): React
       </>
     );
   return (
-    <g data-color={colorOf(loads, path)}>
+    <g data-color={colorOf(loads, app)} {...named(app)}>
       <rect {...block} rx={5} fill="var(--name-color)" stroke={isBad ? INK.bad : "none"} strokeWidth={3} />
       {cup.pitch >= LABEL_HEIGHT && <Text {...ORIGIN} text={path} room={block.width} font="code" ink={INK.paper} />}
     </g>

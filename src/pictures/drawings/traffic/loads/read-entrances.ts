@@ -1,42 +1,77 @@
-// Reads how a client outside the cluster reaches each app in the loads drawing: through a port of the nodes, or through
-// a load balancer. An app is a group of Pods, and is expected to have a Service of the same name.
-import type { Stored, World } from "@workbook/engine";
-import type { PictureOptions } from "@workbook/labs";
-import { findObject } from "../../reading/lookup.ts";
-import type { Entrance, Exposure } from "./model.ts";
+// Reads how a client outside the cluster gets in, for the loads drawing: through a port of the nodes, or through a load
+// balancer, which picks a node.
+import { trace, type World } from "@workbook/engine";
+import type { PictureOptions, SentOrder } from "@workbook/labs";
+import { listObjects } from "../../reading/lookup.ts";
+import type { Entrance, Entrances, Entry } from "./model.ts";
 
-/** The option `paths` maps each URL that the client requests, such as `worker-1:30080/`, to the app that must serve it. */
-export function readEntrances(world: World, options: PictureOptions["loads"]): readonly Entrance[] {
-  const { service, apps, paths = {}, checks } = options;
-  // A client inside the cluster calls the Service that the lab names, and needs no entrance.
-  if (service !== undefined) return [];
-  return apps.map((app) => {
-    const urls = Object.keys(paths).filter((url) => paths[url] === app);
-    const appService = findObject(world, "services", app, "default");
+type Options = PictureOptions["loads"];
+
+/** The option `paths` has the URLs that the client requests, such as `worker-1:30080/`. */
+export function readEntrances(world: World, options: Options): Entrances {
+  const namespaces = new Set([options.namespace ?? "default", "default"]);
+  const services = [...namespaces].flatMap((namespace) => listObjects(world, "services", namespace));
+  const exposed = services.map(({ metadata, spec, status }) => ({
+    service: {
+      name: metadata.name,
+      app: spec.selector?.["app"] ?? "",
+      isLocal: spec.externalTrafficPolicy === "Local",
+    },
+    ports: (spec.ports ?? []).flatMap(({ nodePort }) => nodePort ?? []).map(String),
+    balancers: (status.loadBalancer?.ingress ?? []).map(({ ip }) => ip),
+  }));
+  const calls = Object.keys(options.paths ?? {}).map((url) => destinationOf(world, url, options));
+  const calledPorts = calls.flatMap(({ port }) => port ?? []);
+  // A Service is drawn with one of its node ports, unless the client calls several.
+  const otherPorts = exposed.flatMap(({ ports }) =>
+    ports.some((port) => calledPorts.includes(port)) ? [] : ports.slice(0, 1),
+  );
+  const describe = (kind: "ports" | "balancers", addresses: readonly string[]): readonly Entrance[] =>
+    [...new Set(addresses)].map((address) => ({
+      address,
+      service: exposed.find((one) => one[kind].includes(address))?.service,
+    }));
+  return {
+    nodes: world.topology.nodes.map(({ name }) => name),
+    ports: describe("ports", [...calledPorts, ...otherPorts]),
+    balancers: describe(
+      "balancers",
+      calls.flatMap(({ balancer }) => balancer ?? []),
+    ),
+  };
+}
+
+/** A host that is no node is a load balancer. */
+function destinationOf({ topology }: World, url: string, { address }: Options): Entry {
+  const [host, port = "80"] = (address ?? url.split("/")[0] ?? "").split(":");
+  return topology.nodes.some(({ name }) => name === host)
+    ? { balancer: undefined, node: host, port }
+    : { balancer: host, node: undefined, port: undefined };
+}
+
+interface Visit {
+  readonly world: World;
+  /** The world after the orders. */
+  readonly later: World;
+  readonly orders: readonly SentOrder[];
+}
+
+/** Says for each order how it came in. Only the trace knows which node a load balancer has picked. */
+export function readEntries({ world, later, orders }: Visit, entrances: Entrances, options: Options): readonly Entry[] {
+  const arrivals = trace(later, world.simulation.trace?.line.id)
+    .map(({ facts }) => facts ?? {})
+    .filter((hop) => hop["kind"] === "TCP S" && hop["step"] === "in" && entrances.nodes.includes(String(hop["at"])));
+  const calls = orders.map(({ path, connection }) => ({ ...destinationOf(world, path, options), connection }));
+  return calls.map(({ connection, ...entry }) => {
+    const { balancer } = entry;
+    const service = entrances.balancers.find(({ address }) => address === balancer)?.service;
+    if (service === undefined) return entry;
+    const connections = new Set(calls.filter((call) => call.balancer === balancer).map((call) => call.connection));
+    const arrival = arrivals.filter((hop) => hop["destination"] === balancer)[[...connections].indexOf(connection)];
     return {
-      app,
-      // An app has one entrance, which its first URL decides.
-      ...destinationOf(world, urls[0] ?? ""),
-      paths: urls,
-      // The id of the lab's check that decides whether this entrance is marked as done.
-      check: checks?.[app],
-      service: appService && exposureOf(appService),
+      balancer,
+      node: arrival && String(arrival["at"]),
+      port: entrances.ports.find((port) => port.service?.name === service.name)?.address,
     };
   });
-}
-
-/** A node port is open on every node, so only its number matters. Any other host is a load balancer. */
-function destinationOf({ topology }: World, url: string): Pick<Entrance, "kind" | "address"> {
-  const [hostAndPort = ""] = url.split("/");
-  const [host, port = "80"] = hostAndPort.split(":");
-  const isNode = topology.nodes.some(({ name }) => name === host);
-  return isNode ? { kind: "nodes", address: port } : { kind: "balancer", address: hostAndPort };
-}
-
-/** A Service's type, with the detail that is written beside it. */
-function exposureOf({ spec, status }: Stored.Service): Exposure {
-  const { type = "ClusterIP", ports = [] } = spec;
-  if (type === "NodePort") return { type, detail: String(ports[0]?.nodePort) };
-  const awaitsAddress = type === "LoadBalancer" && status.loadBalancer?.ingress === undefined;
-  return awaitsAddress ? { type, detail: "<pending>" } : { type };
 }

@@ -3,7 +3,7 @@ import type { Stored, World } from "@workbook/engine";
 import { type PictureOptions, type SentOrder, workOf } from "@workbook/labs";
 import type { PictureRun } from "../../contract.ts";
 import { isLasting } from "../../reading/groups.ts";
-import { listObjects } from "../../reading/lookup.ts";
+import { findObject, listObjects } from "../../reading/lookup.ts";
 import type { LoadPodMark } from "./model.ts";
 
 type Options = PictureOptions["loads"];
@@ -16,12 +16,15 @@ export function readPods(
 ): readonly LoadPodMark[] {
   const { apps, paths = {}, checks } = options;
   const namesAtStart = apps.flatMap((app) => podsOfApp(start, app)).map(({ metadata }) => metadata.name);
-  const endpoints = endpointAddressesOf(world, options);
+  const endpoints = endpointsOf(world, options);
   const describePod = ({ metadata, spec, status }: Stored.Pod, app: string): LoadPodMark => {
     const { name, generateName, labels } = metadata;
     const ip = status.podIP ?? "";
     return {
       name,
+      app,
+      node: spec.nodeName,
+      exposure: options.service === undefined ? exposureOf(findObject(world, "services", app, "default")) : [],
       // The text below the Pod. A generated name is replaced with the app's.
       label: generateName === undefined ? name : app,
       // If the lab began without Pods, there are no old ones to tell it from, so none is marked as new.
@@ -29,7 +32,8 @@ export function readPods(
       work: workOf(sent, name),
       ip,
       labels: formatLabels(labels),
-      isListed: endpoints.includes(ip),
+      isListed: endpoints.has(ip),
+      isReady: endpoints.get(ip) === true,
       port: spec.containers[0]?.ports?.[0]?.containerPort,
       wantedPaths: Object.keys(paths).filter((path) => paths[path] === app),
       // The id of the lab's check that decides whether the Pod's app is marked as done.
@@ -58,9 +62,18 @@ export function formatLabels(labels: Readonly<Record<string, string>> = {}): rea
   return Object.entries(labels).map(([key, value]) => `${key}: ${value}`);
 }
 
-/** The addresses that the Service's EndpointSlices list. */
-function endpointAddressesOf(world: World, { service, namespace = "default" }: Options): readonly string[] {
-  return listObjects(world, "endpointslices", namespace)
+/** The addresses that the Service's EndpointSlices list, each with whether it is ready. */
+function endpointsOf(world: World, { service, namespace = "default" }: Options): ReadonlyMap<string, boolean> {
+  const endpoints = listObjects(world, "endpointslices", namespace)
     .filter(({ metadata }) => metadata.labels?.["kubernetes.io/service-name"] === service)
-    .flatMap(({ endpoints }) => (endpoints ?? []).flatMap(({ addresses }) => addresses));
+    .flatMap((slice) => slice.endpoints ?? []);
+  return new Map(
+    endpoints.flatMap(({ addresses, conditions }) => addresses.map((ip) => [ip, conditions?.ready !== false])),
+  );
+}
+
+function exposureOf(service: Stored.Service | undefined): readonly string[] {
+  if (service === undefined) return [];
+  const { type = "ClusterIP" } = service.spec;
+  return type === "LoadBalancer" && service.status.loadBalancer?.ingress === undefined ? [type, "<pending>"] : [type];
 }

@@ -21,15 +21,16 @@ export function readRoute(world: World, options: PictureOptions["loads"]): LoadR
       // Layer 4 forwards TCP connections, and layer 7 HTTP requests.
       layer: pod !== undefined && isHaproxyInTcpMode(world, pod) ? 4 : 7,
       isReady: pod?.status.containerStatuses?.every(({ ready }) => ready) === true,
-      isSelected: selects(selector, pod),
+      node: pod?.spec.nodeName,
+      isSelected: service === "" || selects(selector, pod),
     };
   });
+  const isProxied = proxies.some(({ isSelected }) => isSelected);
   return {
     selector: formatLabels(selector),
     proxies,
-    upstream: proxies.some(({ isSelected }) => isSelected)
-      ? readUpstream(world, { name: service, namespace })
-      : undefined,
+    upstream: isProxied ? readUpstream(world, { name: service, namespace }) : undefined,
+    backends: isProxied ? proxyPools(world).flatMap(({ peers }) => peers.map(({ ip }) => ip).toSorted()) : [],
   };
 }
 

@@ -1,19 +1,21 @@
 // Reads the loads drawing, which shows how a load balancer distributes requests among Pods. It sends the lab's
 // requests, called orders, in a copy of the cluster, and records which Pod got each one. A Pod's "work" is its number
 // of orders, or their seconds if the task limits those.
-import { isMisrouted, type PictureOptions, sendOrders, type SentOrder, workOf } from "@workbook/labs";
+import { isMisrouted, type PictureOptions, runOrders, type SentOrder, workOf } from "@workbook/labs";
 import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
-import type { PictureRun, Reader } from "../../contract.ts";
+import type { Reader, Run } from "../../contract.ts";
 import { worldAfter } from "../../reading/commands.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import type { Sight } from "../../reading/sight.ts";
 import { withExperiment } from "../../reading/told.ts";
+import { factsOf } from "../spread/spread.ts";
 import { capacityFor } from "./capacity.ts";
 import type { Loads, OrderMark } from "./model.ts";
-import { readEntrances } from "./read-entrances.ts";
+import { readEntrances, readEntries } from "./read-entrances.ts";
 import { readPods } from "./read-pods.ts";
 import { readRoute } from "./read-route.ts";
+import { mostOpenOf, readStream } from "./read-stream.ts";
 
 type Options = PictureOptions["loads"];
 
@@ -21,25 +23,34 @@ export const loadsReader: Reader<"loads", Loads> = {
   read: (run, options) => {
     // Sending the orders is slow, so its result is reused until the cluster changes.
     const loads = untilChanged(run, options, () => readLoads(run, options));
-    return { data: { ...loads, isSolved: run.isSolved } };
+    const data = { ...loads, isSolved: run.isSolved };
+    if (run.figure === undefined) return { data };
+    const requests = loads.orders.map(({ connection, pod }) => ({ connection, server: pod }));
+    return {
+      data,
+      facts: { ...factsOf(requests), mostOpen: mostOpenOf(loads.orders) },
+      reveal: run.figure.spec.repeatsFrom ?? 1,
+    };
   },
   showsTrouble,
   measures: (loads) => [measureOf(loads)],
 };
 
-function readLoads(run: PictureRun, options: Options): Loads {
+function readLoads(run: Run, options: Options): Loads {
   // A check may experiment on the cluster before it judges, as with a rollout. The picture shows what it has judged.
   const judged = withExperiment(run).world;
   // The orders are sent from a fresh shell, because the learner's may be inside a container.
   const world = worldAfter(judged);
-  const sent = sendOrders(world, options);
+  const { orders: sent, entrances, stream } = readTraffic({ ...run, world }, options);
   const pods = readPods({ start: run.start, world }, options, sent);
   const unit = unitOf(options);
   const limit = options.limit ?? options.limitSeconds;
   const capacity = capacityOf({ pods, unit, limit }, sent.length);
   return {
     ...readRoute(world, options),
-    entrances: readEntrances(world, options),
+    entrances,
+    stream,
+    isFigure: run.figure !== undefined,
     client: options.client,
     service: options.service ?? "",
     orders: stackOrders(sent, capacity, options),
@@ -52,10 +63,24 @@ function readLoads(run: PictureRun, options: Options): Loads {
   };
 }
 
+type Traffic = Pick<Loads, "entrances" | "stream"> & {
+  readonly orders: readonly (SentOrder & Pick<OrderMark, "span" | "entry">)[];
+};
+
+function readTraffic(run: Run, options: Options): Traffic {
+  if (options.show === "open") return { ...readStream(run), entrances: undefined };
+  const { world } = run;
+  const { orders, later } = runOrders(world, options);
+  if (options.service !== undefined) return { orders, entrances: undefined, stream: undefined };
+  const entrances = readEntrances(world, options);
+  const entries = readEntries({ world, later, orders }, entrances, options);
+  return { orders: orders.map((order, index) => ({ ...order, entry: entries[index] })), entrances, stream: undefined };
+}
+
 /** What the task judges: the URL paths that each Pod gets, its number of orders, or their seconds. */
-function unitOf({ paths, limitSeconds }: Options): Loads["unit"] {
+function unitOf({ paths, limitSeconds, show }: Options): Loads["unit"] {
   if (paths !== undefined) return "paths";
-  return limitSeconds === undefined ? "orders" : "seconds";
+  return limitSeconds === undefined && show !== "open" ? "orders" : "seconds";
 }
 
 /** The work beyond which a Pod is drawn as overloaded. */

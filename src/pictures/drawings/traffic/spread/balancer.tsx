@@ -1,4 +1,4 @@
-// What `spread` and `queues` share: a client, its connections, and a load balancer.
+// A client, its connections, and a load balancer.
 import type { ReactNode } from "react";
 import { spreadText } from "../../../text/spread.ts";
 import { type Box, type Curve, type Point, pointAlong } from "../../../views/geometry.ts";

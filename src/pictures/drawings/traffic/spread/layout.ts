@@ -9,7 +9,7 @@ const ROWS = {
 };
 /** The straight end of the way to a Pod. */
 const APPROACH = 10;
-const DOT = { sizeWithPath: 26, sizeMax: 14.5, acrossPicture: 31 };
+const DOT = { sizeMax: 14.5, acrossPicture: 31 };
 const PILE = { belowPod: 44, columnsMax: 9, gap: 6, rowsIncluded: 2, rowsMax: 5 };
 const FAILED_PILE = { leftOfFork: 76, pitch: 18, lengthMax: 6 };
 
@@ -41,8 +41,7 @@ export function layOut(
   const entry = { x, y: rows.entry };
   const fork = { x, y: rows.fork };
   const columnWidth = width / servers.length;
-  const hasPaths = requests.some(({ path }) => path !== undefined);
-  const dotSize = hasPaths ? DOT.sizeWithPath : Math.min(DOT.sizeMax, width / DOT.acrossPicture);
+  const dotSize = Math.min(DOT.sizeMax, width / DOT.acrossPicture);
   const podAt = (server: string): Point => ({
     x: columnWidth * (servers.findIndex(({ name }) => name === server) + 0.5),
     y: rows.pod,

@@ -1,8 +1,7 @@
 // A request travels to its Pod, and then appears on the pile below.
 import type { ReactNode } from "react";
-import { interpolate, type Point, pointAlong } from "../../../views/geometry.ts";
+import { interpolate, pointAlong } from "../../../views/geometry.ts";
 import { during, progress } from "../../kit/layout/motion.ts";
-import { useNames } from "../../kit/shapes/names.ts";
 import { Badge, placeAt } from "../../kit/shapes/shapes.tsx";
 import type { SpreadLayout } from "./layout.ts";
 import type { SpreadPicture, SpreadRequest } from "./spread.ts";
@@ -18,9 +17,8 @@ import {
   TRAVEL_MILLIS,
 } from "./traffic.ts";
 
-const RADII = { request: 5.5, connection: 10.5, withPath: 12 };
+const RADII = { request: 5.5, connection: 10.5 };
 const BADGE = { diameter: 21, failedScale: 0.85 };
-const PATH_BASELINE = 4;
 
 interface Props {
   readonly data: SpreadPicture;
@@ -45,7 +43,6 @@ function Underway({ data: { requests }, layout, now, request }: RequestProps): R
     age < FORK_MILLIS || hasFailed(request)
       ? interpolate(layout.client, layout.fork, progress(age, 0, FORK_MILLIS))
       : pointAlong(layout.branchTo(request.server), progress(age, FORK_MILLIS, TRAVEL_MILLIS));
-  if (request.path !== undefined) return <PathDot {...point} path={request.path} scale={1} />;
   const isPastProxy = layout.hasTwoBalancers && point.y > layout.entry.y;
   const proxyReconnects = countConnections(requests).proxy === requests.length;
   const hasOwnConnection = !isKeptAlive(requests) || (isPastProxy && proxyReconnects);
@@ -60,21 +57,8 @@ function Underway({ data: { requests }, layout, now, request }: RequestProps): R
 function Finished({ data, layout, now, request }: RequestProps): ReactNode {
   const point = layout.pileAt(request);
   const growth = during(now - doneAt(request), 0, DROP_MILLIS);
-  if (request.path !== undefined) return <PathDot {...point} path={request.path} scale={growth} />;
   if (hasFailed(request)) return <Badge kind="cross" {...point} scale={growth * BADGE.failedScale} />;
   const isExcess = pinnedServerOf(data.requests) !== undefined && data.requests.indexOf(request) >= evenShareOf(data);
   const scale = (growth * layout.dotSize) / BADGE.diameter;
   return <Badge kind="check" {...point} color={isExcess ? "var(--wait)" : undefined} scale={scale} />;
-}
-
-function PathDot({ path, scale, ...point }: Point & { readonly path: string; readonly scale: number }): ReactNode {
-  const named = useNames();
-  return (
-    <g transform={placeAt(point, scale)} {...named(path)}>
-      <circle className="sheet-solid" r={RADII.withPath} />
-      <text className="sheet-inverse drawing-code" y={PATH_BASELINE}>
-        {path}
-      </text>
-    </g>
-  );
 }

@@ -18,13 +18,11 @@ export interface SpreadOptions {
 
 export interface SpreadRequest {
   readonly at: number;
-  readonly millis: number;
   readonly connection: number;
   /** The number of the connection on which a proxy forwarded it. */
   readonly upstream?: number | undefined;
   /** Empty if the request failed. */
   readonly server: string;
-  readonly path?: string | undefined;
 }
 
 export interface SpreadServer {
@@ -61,22 +59,19 @@ export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<Spre
   const names = [...new Set([...first, ...last])];
   if (names.length === 0) throw new Error("the spread picture finds no Pod for its servers");
   const servers = names.map((name) => ({ name, isNew: !first.includes(name), isDeleted: !last.includes(name) }));
-  const ofSteps = execution.requests.map((request) => ({ ...request, at: request.at - start.simulation.now }));
-  const commands = ofSteps.length > 0 ? [] : selectCommands(readCommands(run, names), options);
-  const { requests, replacedAt } = ofSteps.length > 0 ? { requests: ofSteps, replacedAt: 0 } : timeRequests(commands);
+  const commands = selectCommands(readCommands(run, names), options);
+  const { requests, replacedAt } = timeRequests(commands);
   if (requests.length === 0) throw new Error("the spread picture finds no request");
-  const skipsService = commands.length > 0 && !commands.some(({ usesService }) => usesService);
-  const length = Math.max(0, ...requests.map(({ at, millis }) => at + millis)) + PAUSE_MILLIS;
+  const skipsService = !commands.some(({ usesService }) => usesService);
+  const length = Math.max(0, ...requests.map(({ at }) => at)) + PAUSE_MILLIS;
   return { data: { requests, servers, replacedAt, length, skipsService }, reveal: REVEAL, facts: factsOf(requests) };
 }
 
-function factsOf(requests: readonly SpreadRequest[]): Values {
+export function factsOf(requests: readonly Pick<SpreadRequest, "connection" | "server">[]): Values {
   const served = requests.filter(({ server }) => server !== "");
   const loads = [...Map.groupBy(served, ({ server }) => server)]
     .map(([server, own]) => ({ server, count: own.length }))
     .toSorted((a, b) => b.count - a.count);
-  const countOpen = ({ at, server }: SpreadRequest): number =>
-    served.filter((other) => other.server === server && other.at <= at && other.at + other.millis >= at).length;
   return {
     connections: new Set(requests.map(({ connection }) => connection)).size,
     sent: requests.length,
@@ -85,7 +80,6 @@ function factsOf(requests: readonly SpreadRequest[]): Values {
     busiest: loads[0]?.server ?? "",
     most: loads[0]?.count ?? 0,
     fewest: loads.at(-1)?.count ?? 0,
-    mostOpen: Math.max(0, ...served.map(countOpen)),
   };
 }
 
@@ -100,20 +94,18 @@ function timeRequests(commands: readonly CommandTraffic[]): Pick<SpreadPicture, 
   const requests: SpreadRequest[] = [];
   let at = 0;
   let replacedAt = 0;
-  for (const { line, servers, opened } of commands) {
+  for (const { servers, opened } of commands) {
     if (servers.length === 0) {
       replacedAt = at + PAUSE_MILLIS;
       at = replacedAt + 2 * REQUEST_MILLIS;
       continue;
     }
-    const named = [...line.matchAll(/ [\w-]+(\/\w+)/g)].map((match) => match[1]);
-    const paths = named.length === servers.length ? named : [];
     const first = requests.length;
     for (const [index, server] of servers.entries()) {
       // A command's connections share its requests evenly, and are numbered from its first request.
       const numberAmong = (count: number): number => first + Math.floor((index * count) / servers.length);
       const upstream = opened.proxy === 0 ? undefined : numberAmong(opened.proxy);
-      requests.push({ at, millis: 0, connection: numberAmong(opened.client), upstream, server, path: paths[index] });
+      requests.push({ at, connection: numberAmong(opened.client), upstream, server });
       at += REQUEST_MILLIS;
     }
   }

@@ -6,8 +6,8 @@ export const TRAVEL_MILLIS = 1300;
 export const FORK_MILLIS = 546;
 export const DROP_MILLIS = 350;
 
-export function doneAt({ at, millis }: SpreadRequest): number {
-  return at + TRAVEL_MILLIS + millis;
+export function doneAt({ at }: SpreadRequest): number {
+  return at + TRAVEL_MILLIS;
 }
 
 export function hasFailed({ server }: SpreadRequest): boolean {

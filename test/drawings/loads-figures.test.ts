@@ -1,0 +1,86 @@
+// The figures on load balancing show what their texts say.
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { Drawing } from "../../src/pictures/drawings/traffic/loads/drawing.tsx";
+import type { Loads } from "../../src/pictures/drawings/traffic/loads/model.ts";
+import { TRAVEL_MILLIS } from "../../src/pictures/drawings/traffic/loads/moment.ts";
+import { run, specs } from "./play.ts";
+
+const loadsOf = (id: string, settings = {}) => run(id, settings).pictures[0] as Loads;
+
+function numbersAt(data: Loads, share: number, pattern: RegExp) {
+  const markup = renderToStaticMarkup(
+    createElement(Drawing, { data, share, size: { width: 700, height: 340 } } as never),
+  );
+  return [...markup.matchAll(pattern)].map((match) => Number(match[1]));
+}
+
+const openAt = ({ orders }: Loads, pod: string, time: number) =>
+  orders.filter((order) => order.pod === pod && order.span!.at <= time && time < order.span!.at + order.span!.millis)
+    .length;
+
+test.each([
+  ["connections-or-requests", { balance: "leastconn" }, { servers: 1, most: 73 }],
+  ["connections-or-requests", { keepAlive: false }, { servers: 3, most: 25, fewest: 24, mostOpen: 8 }],
+  ["connections-or-requests", { mode: "http", balance: "leastconn" }, { servers: 3, mostOpen: 4 }],
+  ["one-connection-one-pod", {}, { connections: 1, servers: 1, most: 12 }],
+  ["a-pick-for-each-connection", {}, { connections: 12, servers: 3, showsTrouble: false }],
+  ["only-ready-endpoints", {}, { servers: 2, failed: 0 }],
+  ["proxy-before-service", {}, { connections: 1, servers: 3, showsTrouble: false }],
+  ["round-robin", {}, { connections: 1, most: 4, fewest: 4 }],
+  ["stale-backends", {}, { most: 0, failed: 12 }],
+  ["slow-pod-in-turn", {}, { most: 12, fewest: 12, mostOpen: 8 }],
+  ["fewest-open-connections", {}, { fewest: 4, mostOpen: 2 }],
+  ["a-port-on-every-node", {}, { servers: 3, failed: 0 }],
+  ["a-port-on-every-node", { type: "ClusterIP" }, { failed: 6 }],
+  ["one-address-for-all-nodes", {}, { servers: 3, failed: 0 }],
+  ["read-the-request", {}, { servers: 3, showsTrouble: false }],
+])("%s with %j", (id, settings, facts) => {
+  expect(run(id, settings).values).toMatchObject(facts);
+});
+
+test("the opening figure keeps its connection on the first Pod, as its text says", () => {
+  const busiest = [1, 2, 3].map((replicas) => run("one-connection-one-pod", { replicas }).values["busiest"]);
+  expect(new Set(busiest).size).toBe(1);
+});
+
+test.each([
+  ["one-connection-one-pod", [0, 1, 1]],
+  ["a-pick-for-each-connection", [0, 6, 12]],
+  ["round-robin", [0, 7, 12]],
+])("%s counts the picks so far", (id, counts) => {
+  const data = loadsOf(id);
+  expect([0, 0.5, 1].flatMap((share) => numbersAt(data, share, />(\d+) picks?</g))).toEqual(counts);
+});
+
+test("the load balancer picks both nodes, but only the proxy's own for a Service with the policy Local", () => {
+  const nodesOf = ({ orders }: Loads) => new Set(orders.map(({ entry }) => entry?.node));
+  expect(nodesOf(loadsOf("one-address-for-all-nodes"))).toEqual(new Set(["worker-1", "worker-2"]));
+  const ingress = loadsOf("read-the-request");
+  expect(nodesOf(ingress)).toEqual(new Set([ingress.proxies[0]!.node]));
+});
+
+test("the slow Pod's cup has its open requests, and fills and drains", () => {
+  const data = loadsOf("connections-or-requests", { mode: "http" });
+  const times = [1510, 5010, 8010, 11_510];
+  const open = times.map((time) => openAt(data, "api-3", time));
+  const drawn = times.map((time) =>
+    numbersAt(data, (time + TRAVEL_MILLIS) / data.stream!.length, />(\d+) open</g).at(-1),
+  );
+  expect(drawn).toEqual(open);
+  expect(open.slice(1).map((count, index) => Math.sign(count - open[index]!))).toEqual([1, -1, 1]);
+});
+
+test.each([{}, { mode: "http" }, { mode: "http", balance: "leastconn" }])(
+  "with %j, the run ends with the open requests from which it repeats",
+  (settings) => {
+    const data = loadsOf("connections-or-requests", settings);
+    const { length, repeatsAt } = data.stream!;
+    expect(length).toBe(specs.get("connections-or-requests")!.seconds! * 1000);
+    const jumps = data.pods.map(({ name }) =>
+      Math.abs(openAt(data, name, length - 1) - openAt(data, name, repeatsAt - 1)),
+    );
+    expect(jumps).toEqual([0, 0, 0]);
+  },
+);
