@@ -1,7 +1,6 @@
 // The list of claims is complete: every page, lab and question names real ones.
 import { chapters as written, labs, quizzes } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { readLevels } from "../../src/lab-files/level-files.ts";
 import { makeBook, readChapters, readPages } from "../../src/tools/site-data/book.ts";
 import { type ClaimsFile, readClaims, type StoredClaim } from "../../src/tools/site-data/claims.ts";
 import { top } from "../structure/tree.ts";
@@ -64,18 +63,13 @@ test("labs and questions are about claims of the list, and every lab has a check
   expect(labs.filter(({ checks }) => checks.length === 0)).toEqual([]);
 });
 
-test("the contents count what is there", () => {
+test("the contents have every chapter of labs", () => {
   const book = makeBook(top, { labs, quizzes });
   const all = book.parts.flatMap(({ chapters }) => chapters);
   expect([...all, ...book.appendices, ...book.outages, ...book.merged].map(({ id }) => id)).toEqual(
     // The labs of `outages` are spread over six pages, and those of `project` over the core path.
     expect.arrayContaining(written.map(({ id }) => id).filter((id) => id !== "outages" && id !== "project")),
   );
-  const countOf = (chapter: string) => all.find(({ id }) => id === chapter)?.exercises;
-  // Three labs, a stage and the quiz. The finale of a series has a box of its own, but counts once.
-  expect(countOf("debugging")).toBe(5);
-  expect(countOf("etcd")).toBe(readLevels("etcd").length + 1);
-  expect(countOf("packet")).toBe(readLevels("packet").length + 1);
 });
 
 test("only a page with source notes offers them", () => {

@@ -75,7 +75,7 @@ async function solve(page: Page, lab: (typeof labs)[number]): Promise<void> {
   await expect.poll(() => page.evaluate(storedPoints, lab.id)).toBe(pointsOf(lab));
   // The last stage leads on to the year instead, and a finale to an open level.
   if ((lab.stage ?? lab.level) !== undefined) await closeLab(bench);
-  else await bench.getByRole("link", { name: /Continue reading|Back to all labs/ }).click();
+  else await bench.getByRole("link", { name: /Continue reading|Back to the list/ }).click();
   await expect(bench).toBeHidden();
 }
 

@@ -58,8 +58,8 @@ test("the home page resumes where the reader stopped, and the contents show what
   await expect(page.locator(`[data-chapter="${second.id}"]`)).toContainText(`${solvedLabs} of ${solvedLabs + 1} done`);
 
   await page.locator(".progress-link").click();
-  await expect(page.locator(".standing label")).toHaveText(/^How Kubernetes works: 0 of \d+ exercises done$/);
-  await page.getByText("Your results in the other parts").click();
+  await expect(page.locator(".progress-head")).toContainText(/0 of \d+ levels solved/);
+  await page.locator(".progress-others summary", { hasText: "First steps" }).click();
   await page.getByRole("button", { name: "First steps Complete" }).click();
   await expect(page.getByRole("dialog", { name: /^First steps/ })).toContainText("solved");
 });
@@ -109,7 +109,8 @@ test("the index of labs has filters", AXE, async ({ page }) => {
   await page.goto("/labs/");
   await hydrateAll(page);
   const rows = page.locator(".lab-subject .lab-rows > li");
-  await expect(page.locator(".lab-index output")).toHaveText(`${labs.length} labs`);
+  const levels = labs.filter(({ level }) => level !== undefined).length;
+  await expect(page.locator(".lab-index output")).toHaveText(`${labs.length - levels} labs · ${levels} levels`);
   await expect(rows).toHaveCount(new Set(labs.map(({ id, level }) => level?.series ?? id)).size);
   await page.getByLabel("Subject").selectOption("probes");
   await expect(page.locator(".lab-subject > h3")).toHaveText([/^Probes/]);

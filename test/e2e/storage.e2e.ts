@@ -54,13 +54,13 @@ test("a second tab takes the lab over with its files and cluster, and can hand i
   await type(first, "kubectl create configmap shared");
   await waitForPrompt(first);
   const second = await openLab(await context.newPage(), firstChapter, id);
-  await expect(first.getByText("This lab is open in another tab")).toBeVisible();
+  await expect(first.getByText("This task is open in another tab")).toBeVisible();
   await expect(second.getByLabel("pods.yaml", { exact: true })).toHaveValue("# first tab\n");
   await expect(screenOf(second)).toContainText("configmap/shared created");
   await write(second, "pods.yaml", "# second tab\n");
   await first.getByRole("button", { name: "Continue in this tab" }).click();
   await expect(first.getByLabel("pods.yaml", { exact: true })).toHaveValue("# second tab\n");
-  await expect(second.getByText("This lab is open in another tab")).toBeVisible();
+  await expect(second.getByText("This task is open in another tab")).toBeVisible();
 });
 
 test("full storage is reported in the lab, which offers the work as a file @ci", async ({ page }) => {
@@ -94,7 +94,7 @@ test("an updated lab keeps the earlier files and result @ci", async ({ page }) =
   await page.evaluate((text) => localStorage.setItem("workbook.progress", text), stored);
   await page.goto(firstChapter);
   const bench = await startLab(labOf(page, id));
-  await expect(bench.getByText("This lab has been updated")).toBeVisible();
+  await expect(bench.getByText("This task has been updated")).toBeVisible();
   await expect(bench.getByLabel("pods.yaml", { exact: true })).toHaveValue("# earlier\n");
   await write(bench, "pods.yaml", "# later\n");
   await expect(labOf(page, id)).toContainText("solved (earlier version)");

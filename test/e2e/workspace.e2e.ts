@@ -242,7 +242,7 @@ test(
       await waitForGrade(bench);
     };
     const heard = await listenTo(bench);
-    await enter("kubectl delete pod shop", "This lab does not allow that.");
+    await enter("kubectl delete pod shop", "The task does not allow that.");
     expect(await axe(page)).toEqual([]);
     await page.keyboard.press("Escape");
     await moveFocus(bench.getByRole("button", { name: "Undo", exact: true }), "Tab");
@@ -251,7 +251,7 @@ test(
     await expect(captionOf(bench)).toContainText("Type a command");
     await moveFocus(prompt, "Shift+Tab");
     await enter("kubectl run greeter --image=httpd:2.4", "started your container");
-    const results = ["This lab does not allow that.", "Type a command", "started your container"];
+    const results = ["The task does not allow that.", "Type a command", "started your container"];
     expect(await heard()).toEqual(results.map((text) => expect.stringContaining(text)));
 
     await page.reload();
@@ -294,12 +294,12 @@ test("a task's command runs, and a broken rule comes without praise and goes wit
   await bench.locator(".lab-drawer").getByRole("button", { name: "Run" }).click();
   await expect(screenOf(bench)).toContainText("wget");
   await type(bench, "kubectl delete pod quotes --now");
-  await expect(captionOf(bench)).toContainText("This lab does not allow that.");
+  await expect(captionOf(bench)).toContainText("The task does not allow that.");
   await expect(bench.locator(".lab-praise")).toHaveCount(0);
   await openMenu(bench);
   await bench.getByRole("button", { name: "Start over", exact: true }).click();
   await confirmQuestion(page);
-  await expect(captionOf(bench)).not.toContainText("This lab does not allow that.");
+  await expect(captionOf(bench)).not.toContainText("The task does not allow that.");
   await expect(screenOf(bench)).not.toContainText("delete pod");
 });
 

@@ -176,7 +176,7 @@ test("what may be broken on the way excuses nothing else", async () => {
   const { run } = await open("delivery/blocked-by-a-job");
   expect(await run("flux suspend kustomization library")).toMatch(/^plain: That is fine for now. Put back/);
   expect(await run("kubectl delete service kubernetes")).toMatch(
-    /^bad: This lab does not allow that. Service default.kubernetes/,
+    /^bad: The task does not allow that. Service default.kubernetes/,
   );
 });
 

@@ -3,23 +3,25 @@ meta.description:
   linted: sq63me
   text: 在浏览器或你自己的编辑器中闯过最初几关。
 (top):
-  source: dkg24z
-  linted: x2f5dj
+  source: b1o4fx
+  linted: 83ot7d
   text: |-
     # 开始学习
 
-    本书在模拟集群上讲解 Kubernetes，所以你不需要真实集群。**实验**是能自动评分的练习。**关卡**是只讲一个概念的小实验，同一主题的一串关卡组成一个**闯关系列**。
+    本书在模拟集群上讲解 Kubernetes，所以你不需要真实集群。一个**关卡**用几分钟讲清一个概念，同一主题的一串关卡组成一个**闯关系列**。**实验**则是独立的任务，用时更长。两者都能自动评分。
 in-the-browser:
-  source: vphmql
-  linted: lyv5y1
+  source: inyjup
+  linted: 24q7s6
   text: |-
     ## 在浏览器中演练
 
     要自己运行网站，请在克隆的仓库中执行 `npm start`，然后打开 `http://localhost:3000`。
 
     - 如果你刚接触 Kubernetes，请从[第一章](../book/first-steps.mdx)读起。点击“**运行**”会打开一个集群，并把命令输入其中。
-    - 否则，就在[目录](/map/)的九个主题中选一个，边读这一章边闯关，最后以一道面试题和参考答案收尾。
+    - 否则，就在[地图](/progress/)上的九个主题中选一个，边读这一章边闯关，最后以一道面试题和参考答案收尾。
     - 要发布自己的应用，就看[你自己的服务](../book/capstone.mdx)。
+
+    正文之外的内容都在[练习](/practice/)页面：可以闯关、自测，也可以自由探索。
 
     你的作答只保存在这个浏览器中，所以请定期[导出](progress.md)。
 in-a-terminal:

@@ -3,21 +3,9 @@ title:
   linted: bdt030
   text: 练习
 lead:
-  source: 1yui93
-  linted: cadnhr
-  text: 想提高什么，就选什么。所有练习都在浏览器中运行。
-group.learn:
-  source: 4mirp5
-  linted: tezcy9
-  text: 巩固读过的内容
-group.test:
-  source: vi53vf
-  linted: swro2u
-  text: 检验自己是否准备好了
-group.experiment:
-  source: 3ha6ko
-  linted: xk4mwf
-  text: 动手尝试
+  source: eoqg7e
+  linted: gf2097
+  text: 闯关、自测，或者在集群中自由探索，全部在浏览器中运行。
 name.labs:
   source: 9aucrn
   linted: hxcj4a
@@ -42,14 +30,6 @@ purpose.review:
   source: ame0ah
   linted: oj2jc3
   text: 花五分钟，重做快要忘记的测验题。
-name.incidents:
-  source: be40hs
-  linted: bblni5
-  text: 故障演练
-purpose.incidents:
-  source: hix2xq
-  linted: i9n0fp
-  text: 为值班做准备：从现象出发，找到原因并修复。
 name.questions:
   source: v8xbr8
   linted: t3ilb1
@@ -74,14 +54,6 @@ purpose.explore:
   source: om1xm9
   linted: sc4gsb
   text: 动手操作图示，看懂一种机制。
-name.playground:
-  source: haazua
-  linted: 4qt8ap
-  text: 练习场
-purpose.playground:
-  source: 8nctkw
-  linted: e4dc7l
-  text: 在没有任务的集群中，随意尝试命令和清单。
 name.drill:
   source: s6vjgd
   linted: f7jeut
@@ -98,3 +70,39 @@ manual:
   source: 3u3vao
   linted: 4sujsa
   text: 手册：命令行、教学和编写实验
+door.play:
+  source: 2f9s86
+  linted: 9tchi6
+  text: 闯关
+purpose.play:
+  source: xfjgib
+  linted: plder8
+  text: 用简短的关卡学习九个主题，一关一个要点。每操作一步，画面都会随之变化。
+enter.play:
+  source: jnll7d
+  linted: ghgi7o
+  text: 打开关卡地图
+door.test:
+  source: 0sjtvv
+  linted: 7abwto
+  text: 自测
+purpose.test:
+  source: sgb68e
+  linted: wjbuia
+  text: 看看自己能否胜任值班：从现象出发，找到原因并修复。
+enter.test:
+  source: tdc42e
+  linted: sfwyc6
+  text: 开始故障演练
+door.experiment:
+  source: 3ha6ko
+  linted: zi3xow
+  text: 自由探索
+purpose.experiment:
+  source: 2yps5z
+  linted: b6lebi
+  text: 在没有任务的集群中，随意尝试命令和清单。弄坏了，还能让时间倒流。
+enter.experiment:
+  source: xz60ci
+  linted: ykalxx
+  text: 打开练习场

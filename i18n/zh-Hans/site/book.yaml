@@ -34,10 +34,6 @@ sourceNotesAbout:
   source: ddw3vq
   linted: c0azmc
   text: 本书依据五份中文课程笔记编写。开启后可以看到各段内容与笔记的对应关系。没有这些笔记也不影响学习本书。
-labs:
-  source: bei6ei
-  linted: cn18a2
-  text: '{count} 个实验'
 glossaryTitle:
   source: oftdtx
   linted: db9yzr
@@ -70,10 +66,6 @@ minutesToRead:
   source: qodaa7
   linted: dkbvmn
   text: 阅读 {minutes} 分钟
-exerciseTime:
-  source: s99fiv
-  linted: 1wwq7z
-  text: '{exercises}，约 {minutes} 分钟'
 outages:
   source: ab2kow
   linted: heig6f
@@ -110,10 +102,6 @@ manualReference:
   source: 92yaiq
   linted: 2eid7z
   text: 参考
-exercises:
-  source: l5zyzp
-  linted: yun5iu
-  text: '{count} 个练习'
 contents:
   source: swvdfh
   linted: r0enll
@@ -130,3 +118,7 @@ missingLead:
   source: 2g69n7
   linted: 5pgftd
   text: 可以搜索它的主题，或者到目录中查找。
+minutesToPractice:
+  source: fnqa6t
+  linted: 4cp80v
+  text: 动手 {minutes} 分钟

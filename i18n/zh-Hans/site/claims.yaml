@@ -27,9 +27,9 @@ target.section:
   linted: 4obsm1
   text: 讲解
 target.lab:
-  source: 7zlzyi
-  linted: ck5wdm
-  text: 练习
+  source: apfgzy
+  linted: 7w6vi5
+  text: 动手
 target.question:
   source: 60l0zm
   linted: wmps4y
@@ -79,9 +79,9 @@ chapter:
   linted: p125uj
   text: 章节：{name}
 lab:
-  source: 4i9mel
-  linted: 8lhdu5
-  text: 实验：{name}
+  source: 3mofjm
+  linted: u1v6m8
+  text: 动手试试：{name}
 questions:
   source: ayi4e7
   linted: 2riktf

@@ -127,9 +127,9 @@ behaviour:
   linted: u5vsa8
   text: 按实际行为评分
 behaviourText:
-  source: 00cdz9
-  linted: 2egqbj
-  text: 实验会在不同的时序和故障下测试你的答案。如果某轮测试未通过，你会看到导致失败的事件，以及下一步可以怎么做。
+  source: 27q1s1
+  linted: mjhcgc
+  text: 你的答案会在不同的时序和故障下接受测试。如果某轮测试未通过，你会看到导致失败的事件，以及下一步可以怎么做。
 'true':
   source: htfl6s
   linted: po32od
@@ -143,9 +143,9 @@ cli:
   linted: 7h846p
   text: 也能用自己的编辑器
 cliText:
-  source: 5fpnxq
-  linted: 34989z
-  text: 同样的实验也能在命令行和 CI 中运行，既可以给一个人评分，也可以给全班评分。
+  source: bjr4uq
+  linted: 2x1oie
+  text: 同样的关卡和实验也能在命令行和 CI 中运行，既可以给一个人评分，也可以给全班评分。
 resume:
   source: nz99lp
   linted: cmpr65

@@ -1,11 +1,11 @@
 title:
-  source: 7q631j
-  linted: hcq2gi
-  text: 全部实验
+  source: khwjpl
+  linted: yc9f1y
+  text: 实验与关卡
 lead:
-  source: 4ad98f
-  linted: x4gyii
-  text: 按阅读顺序列出各章的实验。用时和难度均为估计值。
+  source: 25z2sh
+  linted: qxs16l
+  text: 按阅读顺序列出各章的实验和关卡。用时和难度均为估计值。
 search:
   source: z1hpfz
   linted: 3lw38y
@@ -51,9 +51,9 @@ solved:
   linted: e9pstj
   text: 已完成
 noMatch:
-  source: b8ct21
-  linted: x8z3ac
-  text: 没有同时符合所有筛选条件的实验。
+  source: hq9i8h
+  linted: kzafy2
+  text: 没有同时符合所有筛选条件的内容。
 moreLabs:
   source: hvilcn
   linted: w6u6sk
@@ -66,3 +66,11 @@ furtherQuestions:
   source: 1mkcpk
   linted: 3jueub
   text: '{count} 道补充题'
+labs:
+  source: bei6ei
+  linted: cn18a2
+  text: '{count} 个实验'
+levels:
+  source: nlzrl9
+  linted: xiynwc
+  text: '{count} 个关卡'

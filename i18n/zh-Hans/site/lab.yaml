@@ -71,9 +71,9 @@ terms:
   linted: sx3bll
   text: 术语
 simplified:
-  source: zpuozp
-  linted: yl0fez
-  text: 本实验的简化之处
+  source: 90rgz8
+  linted: yx3dnj
+  text: 这里做了哪些简化
 cancel:
   source: e7ap4i
   linted: efm2ba

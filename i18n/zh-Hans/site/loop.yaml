@@ -135,9 +135,9 @@ commandFailed:
   linted: kon22l
   text: 这条命令失败了，请阅读错误信息。
 ruleBroken:
-  source: idcid2
-  linted: h1xs3t
-  text: 本实验不允许这样做。
+  source: 7glukj
+  linted: mdswcy
+  text: 本任务不允许这样做。
 putBack:
   source: u1jkux
   linted: fc7tfn
@@ -199,9 +199,9 @@ undone:
   linted: bijo5m
   text: 已撤销：{line}
 reapplied:
-  source: cmwxlh
-  linted: smxx4f
-  text: 这些内容无法在你之前的修改之上提交，所以实验会撤销那些修改，然后再次提交。
+  source: 18y2n9
+  linted: 1iio21
+  text: 这些内容无法在你之前的修改之上提交，所以会先撤销那些修改，然后再次提交。
 oldPicture:
   source: 3fqm8g
   linted: 3srtcf

@@ -7,9 +7,9 @@ ownWork:
   linted: ftc53w
   text: 打开我自己的作答
 linkDiffers:
-  source: pjeq3p
-  linted: ok7i47
-  text: 生成链接时，实验或模拟器的版本与现在不同。链接中的命令已在当前版本上重放，所以 Pod 名称和时序可能与分享者看到的不一样。
+  source: daiy4s
+  linted: 3rgr2o
+  text: 生成链接时，本任务或模拟器的版本与现在不同。链接中的命令已在当前版本上重放，所以 Pod 名称和时序可能与分享者看到的不一样。
 clusterDiffers:
   source: 0k065m
   linted: wi8wgs
@@ -43,9 +43,9 @@ replaceSure:
   linted: ab6muf
   text: 本章已更新，其中的命令需要在新集群中运行。要丢弃已保存的集群及其文件吗？
 updated:
-  source: 3ki77m
-  linted: hhv5fk
-  text: 本实验已更新，你之前的作答和成绩仍然保留。你可以接着做，也可以点击“重新开始”获取新的初始文件。
+  source: 17wqe8
+  linted: 8jv772
+  text: 本任务已更新，你之前的作答和成绩仍然保留。你可以接着做，也可以点击“重新开始”获取新的初始文件。
 full:
   source: hbu3um
   linted: h1bpf9
@@ -67,17 +67,17 @@ dismiss:
   linted: fqz8h8
   text: 知道了
 elsewhere:
-  source: y9e86r
-  linted: 4h4jf5
-  text: 本实验已在另一个标签页中打开。为避免两边的作答互相覆盖，这里已暂停。
+  source: 9wiw4s
+  linted: jqc8fk
+  text: 本任务已在另一个标签页中打开。为避免两边的作答互相覆盖，这里已暂停。
 continueHere:
   source: zln901
   linted: cft7uw
   text: 在此标签页继续
 discardSure:
-  source: 8bdwxr
-  linted: r1mlne
-  text: 要重新开始，并丢弃你在本实验中输入的命令吗？
+  source: ohc050
+  linted: ulzie3
+  text: 要重新开始，并丢弃你在这里输入的命令吗？
 playgroundSure:
   source: 3xagc6
   linted: 2j2u66

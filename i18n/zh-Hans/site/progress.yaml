@@ -3,9 +3,9 @@ title:
   linted: 75vqpl
   text: 学习进度
 description:
-  source: d8435s
-  linted: rpomp8
-  text: 你在当前浏览器中完成的实验和测验题。
+  source: tntjpl
+  linted: b5231h
+  text: 关卡地图、你收集到的要点，以及当前浏览器中的全部成绩。
 where:
   source: 28eip0
   linted: n9aln0
@@ -15,13 +15,13 @@ safari:
   linted: dgk2oi
   text: 浏览器可能会删除存储的数据，例如一周不访问本站，Safari 就会删除。如果要暂停学习较长时间，请先导出进度。
 labs:
-  source: 9aucrn
-  linted: hxcj4a
-  text: 实验
+  source: 9xmftu
+  linted: rreofc
+  text: 关卡和实验
 counted:
-  source: tdc4q6
-  linted: 32grmv
-  text: 每个关卡、每个实验和测验各算一项练习，选做的实验不计入。
+  source: u9wfx4
+  linted: jr41z6
+  text: 每个关卡、每个实验和测验各算一项，选做的实验不计入。
 solved:
   source: j054q3
   linted: 7reft4
@@ -115,9 +115,9 @@ dropDamaged:
   linted: 7zwtev
   text: 删除损坏的数据
 importedWithConflicts:
-  source: ecdngg
-  linted: hku340
-  text: 已导入。每个实验都保留了较好的成绩。
+  source: vy2e1q
+  linted: uqvs6h
+  text: 已导入。每个关卡和实验都保留了较好的成绩。
 importUnsaved:
   source: zzzor5
   linted: kr0o7w
@@ -203,14 +203,54 @@ backToLevel:
   linted: vbszzs
   text: 回到：{chapter}，第 {level} 关
 partCount:
-  source: dr7t8o
-  linted: eqzc3d
-  text: '{part}：已完成 {done} 个练习，共 {of} 个'
+  source: 1s45px
+  linted: aygob3
+  text: '{part}：已完成 {done}/{of} 项'
 doneOf:
   source: fsqbti
   linted: 1radiu
   text: 已完成 {done}/{of}
 otherParts:
-  source: i0prdx
-  linted: 0eoaqg
-  text: 其他部分的成绩
+  source: knupnj
+  linted: erutv0
+  text: 其他部分
+map:
+  source: 7cgzjk
+  linted: 1ryk3c
+  text: 九个主题的地图
+levelsSolved:
+  source: xl9p2i
+  linted: ub2ifg
+  text: 已过 {solved}/{of} 关
+invitation:
+  source: sf7c56
+  linted: sglsgp
+  text: 任选一关开始。过关后，它的要点会留在这里。
+stopDone:
+  source: v6yao1
+  linted: 1ohupo
+  text: '{name}（已完成）'
+labStop:
+  source: dkrrjb
+  linted: xyae10
+  text: 实验：{title}
+quizStop:
+  source: pvsdqv
+  linted: bcca96
+  text: 测验
+rulesKept:
+  source: v5aqrk
+  linted: ibyqzq
+  text: 已收集 {count} 条要点
+rules:
+  source: 5ed0kq
+  linted: bnvse0
+  text: 你的要点
+nextRule:
+  source: dhnhrb
+  linted: sx35bl
+  text: 收集下一条要点
+print:
+  source: m45rzj
+  linted: uvmexp
+  text: 打印

@@ -47,9 +47,9 @@ chapter:
   linted: vtemd4
   text: 阅读：{title}
 lab:
-  source: dkrrjb
-  linted: xyae10
-  text: 实验：{title}
+  source: 8f2pvc
+  linted: 7db66x
+  text: 动手试试：{title}
 quiz:
   source: od2rpe
   linted: ha4rlv

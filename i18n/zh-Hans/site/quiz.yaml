@@ -223,9 +223,9 @@ mistakes:
   linted: vwwkws
   text: 错 {count} 题
 unsolvedLab:
-  source: d67s35
-  linted: xtz64n
-  text: 到实验中动手试试
+  source: q7u1so
+  linted: fx60yd
+  text: 动手试试
 practiceMissed:
   source: 4vurwn
   linted: dybn4e

@@ -3,9 +3,9 @@ pointsAndOpen:
   linted: jznw8m
   text: 得 {points} 分，满分 {maxPoints} 分：还有 {count} 道题没有答对。
 pointsUnsolved:
-  source: 0v1k5l
-  linted: 7sifhf
-  text: 得 {points} 分，满分 {maxPoints} 分：实验尚未完成。
+  source: tye1il
+  linted: pu9308
+  text: 得 {points} 分，满分 {maxPoints} 分：任务尚未完成。
 ungraded:
   source: 27jxdl
   linted: dq2irb
@@ -27,13 +27,13 @@ best:
   linted: nsidwh
   text: 你的最佳作答得了 {points} 分，满分 {maxPoints} 分。
 solution:
-  source: y06g5e
-  linted: 3ak9qs
-  text: 你之前完成过本实验，得了 {points} 分，满分 {maxPoints} 分。恢复那份作答时，你答对的题会保留。
+  source: 0i4v4v
+  linted: 5x62fb
+  text: 你之前完成过本任务，得了 {points} 分，满分 {maxPoints} 分。恢复那份作答时，你答对的题会保留。
 earlierBest:
-  source: pqkgfo
-  linted: 0aefgb
-  text: 在本实验的另一个版本中，你的最佳作答得了 {points} 分，满分 {maxPoints} 分。
+  source: q7uisf
+  linted: rivdoy
+  text: 在本任务的另一个版本中，你的最佳作答得了 {points} 分，满分 {maxPoints} 分。
 restore:
   source: z06fsc
   linted: 3sl2j1

@@ -30,10 +30,6 @@ question:
   source: nmktdj
   linted: 0e1nco
   text: 面试题
-answers:
-  source: v8xbr8
-  linted: t3ilb1
-  text: 面试题
 playAgain:
   source: rw8l30
   linted: 5kuokb

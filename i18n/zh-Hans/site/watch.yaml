@@ -31,9 +31,9 @@ failsAfter:
   linted: yeqh0j
   text: 此时检查失败，距 {since}的那一步已过 {time}。预期：{expected}。
 heldBack:
-  source: w7coeh
-  linted: tktup2
-  text: 这次运行会透露实验的解法。
+  source: 6sm9vs
+  linted: vsgma3
+  text: 这次运行会透露解法。
 transcript:
   source: n7anaa
   linted: 5kkcg4

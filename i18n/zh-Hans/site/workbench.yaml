@@ -11,9 +11,9 @@ startAnew:
   linted: nb1n74
   text: 换一个新集群开始
 backToLabs:
-  source: jrqw0t
-  linted: dvdaeq
-  text: 返回全部实验
+  source: rx8kpb
+  linted: ktohht
+  text: 返回列表
 back:
   source: z71tft
   linted: 5aff48
@@ -79,9 +79,9 @@ example:
   linted: bkhhdb
   text: 本章的示例
 givenFiles:
-  source: 8cslbc
-  linted: euc636
-  text: 本实验的文件
+  source: 04pkfx
+  linted: 555tpn
+  text: 本任务的文件
 mayChange:
   source: k9sif8
   linted: 71uc9o
@@ -135,13 +135,13 @@ oftenSince:
   linted: sd1dni
   text: 自 {time} 起共 {times} 次
 beforeStart:
-  source: kigwgu
-  linted: tgyrur
-  text: 实验开始前
+  source: c8c4o3
+  linted: antpjx
+  text: 开始前
 noCause:
-  source: 0tjb4n
-  linted: b34loq
-  text: 实验开始后，这个对象没有变化。
+  source: d9esu2
+  linted: djcku0
+  text: 从开始到现在，这个对象没有变化。
 scheduling:
   source: kjl5sb
   linted: 7d1gvi

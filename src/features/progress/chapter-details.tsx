@@ -12,18 +12,39 @@ import { Prerequisites } from "../../ui/contents/prerequisites.tsx";
 import { describeSolvedLevels, hasSolved, isItemSolved } from "../../ui/contents/series.ts";
 import { useProgress } from "../../ui/use-progress.ts";
 import { DoneLabel } from "../../ui/done-mark.tsx";
+import { shortTitle } from "../../ui/contents/short-title.ts";
+import { homeText } from "../../text/home.ts";
 import type { PageResult } from "./page-result.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
 
 interface Props {
-  readonly id: string;
   readonly page: BookPage;
   readonly labs: readonly ReportedLab[];
   readonly result: PageResult;
 }
 
+/** A chapter's count, as a button that opens its details. */
+export function DetailsButton(props: Props): ReactNode {
+  const { page, result } = props;
+  const id = `details-${page.id}`;
+  return (
+    <>
+      <button type="button" className="chapter-list-mark" data-complete={result.isComplete} popoverTarget={id}>
+        <span className="visually-hidden">{shortTitle(page.title)} </span>
+        {describeResult(result)}
+      </button>
+      <ChapterDetails id={id} {...props} />
+    </>
+  );
+}
+
+export function describeResult({ isComplete, done, of }: PageResult): string {
+  if (isComplete) return homeText.complete();
+  return of === 0 ? progressText.optional() : progressText.doneOf({ done, of });
+}
+
 /** A popover with a chapter's length, its prerequisites, and the results of its labs and its quiz. */
-export function ChapterDetails({ id, page, labs, result: { quiz } }: Props): ReactNode {
+function ChapterDetails({ id, page, labs, result: { quiz } }: Props & { readonly id: string }): ReactNode {
   const chapter = chapters.find((candidate) => candidate.id === page.id);
   return (
     <div id={id} popover="auto" className="progress-details" role="dialog" aria-label={page.title}>

@@ -2,14 +2,13 @@ import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
 import { bookText } from "../../text/book.ts";
 import { customLabsText } from "../../text/custom-labs.ts";
-import { homeText } from "../../text/home.ts";
 import type { BookChapter, BookPage } from "../../ui/contents/book.ts";
 import { book } from "../../ui/contents/contents.ts";
 import { shortTitle } from "../../ui/contents/short-title.ts";
 import { useProgress } from "../../ui/use-progress.ts";
-import { ChapterDetails } from "./chapter-details.tsx";
+import { describeResult, DetailsButton } from "./chapter-details.tsx";
 import { type PageResult, resultOfPage } from "./page-result.ts";
-import { QuizRemainder } from "./quiz-remainder.tsx";
+import { isUnfinished, QuizRemainder } from "./quiz-remainder.tsx";
 import { useResumePoint } from "./resume.tsx";
 import { progressText } from "./text/progress.ts";
 import { DoneMark } from "../../ui/done-mark.tsx";
@@ -70,9 +69,7 @@ function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
   const { progress } = useProgress();
   const result = resultOfPage(progress, page.id, labs);
   const { isComplete } = result;
-  const mark = isComplete ? homeText.complete() : describeCount(result);
   const name = shortTitle(page.title);
-  const detailsId = `details-${page.id}`;
   return (
     <li data-chapter={page.id} data-done={isComplete ? "" : undefined}>
       <span className="chapter-list-number">{isComplete ? <DoneMark /> : page.order}</span>
@@ -84,15 +81,11 @@ function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
         <Remark page={page} result={result} />
       </small>
       {hasDetails && labs.length > 0 ? (
-        <>
-          <button type="button" className="chapter-list-mark" popoverTarget={detailsId}>
-            <span className="visually-hidden">{name} </span>
-            {mark}
-          </button>
-          <ChapterDetails id={detailsId} page={page} labs={labs} result={result} />
-        </>
+        <DetailsButton page={page} labs={labs} result={result} />
       ) : (
-        <span className="chapter-list-mark">{mark}</span>
+        <span className="chapter-list-mark" data-complete={isComplete}>
+          {describeRest(page, result)}
+        </span>
       )}
     </li>
   );
@@ -102,13 +95,13 @@ function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
 function Remark({ page, result }: { readonly page: ListedPage; readonly result: PageResult }): ReactNode {
   const { isComplete, done, of, quiz } = result;
   if (isComplete && done < of) return progressText.doneOf({ done, of });
-  if (quiz.right < quiz.of && quiz.open.length < quiz.of) return <QuizRemainder page={page} quiz={quiz} />;
+  if (isUnfinished(quiz)) return <QuizRemainder page={page} quiz={quiz} />;
   return page.minutes === undefined ? null : bookText.minutesToRead({ minutes: page.minutes.reading });
 }
 
-function describeCount({ done, of, quiz }: PageResult): string {
-  if (of === 0) return "";
-  return done === 0 && quiz.open.length === quiz.of
-    ? bookText.exercises({ count: of })
-    : progressText.doneOf({ done, of });
+/** The time for a chapter's exercises until they are begun, and then their count. */
+function describeRest({ minutes }: ListedPage, result: PageResult): string {
+  if (result.isComplete || result.done > 0 || isUnfinished(result.quiz)) return describeResult(result);
+  if (result.of === 0) return "";
+  return minutes === undefined ? describeResult(result) : bookText.minutesToPractice({ minutes: minutes.exercises });
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { noProgress, type Progress } from "../../runtime/storage/progress.ts";
+import { amountsOf } from "../../ui/contents/amounts.ts";
 import { book, chapters } from "../../ui/contents/contents.ts";
 import { course, labItems } from "../../ui/contents/course.ts";
 import { countPart, partAt } from "./counts.ts";
@@ -47,9 +48,15 @@ function countOf(progress: Progress, chapter: string) {
 }
 
 describe("the count of exercises", () => {
-  test("is the one that each chapter states", () => {
-    expect(chapters.map(({ id }) => countOf(noProgress, id))).toMatchObject(
-      chapters.map(({ exercises }) => ({ done: 0, of: exercises })),
+  test("has the levels, the required labs and the quiz", () => {
+    // Three labs, a stage and the quiz.
+    expect(countOf(noProgress, "debugging")).toMatchObject({ done: 0, of: 5 });
+    expect(countOf(noProgress, "etcd")).toMatchObject({ done: 0, of: levels.length + 1 });
+  });
+
+  test("is above zero in just the chapters that state a time to practice", () => {
+    expect(chapters.map(({ id }) => countOf(noProgress, id).of > 0)).toEqual(
+      chapters.map((chapter) => amountsOf(chapter).some((amount) => amount.endsWith("min to practice"))),
     );
   });
 
@@ -86,7 +93,7 @@ describe("the count of exercises", () => {
 
   test("of a part leaves out further practice and other parts", () => {
     const progress = after([...levels, "components/modernise", "first-steps/run-a-pod"]);
-    const of = subjects.chapters.reduce((sum, { exercises }) => sum + exercises, 0);
+    const of = subjects.chapters.reduce((sum, { id }) => sum + countOf(noProgress, id).of, 0);
     expect(countPart(progress, subjects)).toEqual({ done: levels.length, of });
   });
 });

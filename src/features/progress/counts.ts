@@ -1,17 +1,32 @@
 // The count of a part of the book, which is the sum of its chapters.
 import type { Progress } from "../../runtime/storage/progress.ts";
-import type { BookPart } from "../../ui/contents/book.ts";
+import type { BookPage, BookPart } from "../../ui/contents/book.ts";
 import { book, currentPageOf } from "../../ui/contents/contents.ts";
 import { labItems } from "../../ui/contents/course.ts";
-import { type Count, resultOfPage } from "./page-result.ts";
+import { type Count, type PageResult, resultOfPage } from "./page-result.ts";
 import { positionOfLatestLab } from "./resume-point.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
 
 export function countPart(progress: Progress, part: BookPart): Count {
-  const labsOf = (id: string): readonly ReportedLab[] => labItems.filter(({ page }) => page === id);
-  return part.chapters
-    .map(({ id }) => resultOfPage(progress, id, labsOf(id)))
-    .reduce((sum, { done, of }) => ({ done: sum.done + done, of: sum.of + of }), { done: 0, of: 0 });
+  return sumOf(resultsOfPart(progress, part, labItems));
+}
+
+export function resultsOfPart(
+  progress: Progress,
+  { chapters }: { readonly chapters: readonly BookPage[] },
+  labs: readonly ReportedLab[],
+): readonly PageResult[] {
+  return chapters.map(({ id }) =>
+    resultOfPage(
+      progress,
+      id,
+      labs.filter(({ page }) => page === id),
+    ),
+  );
+}
+
+export function sumOf(counts: readonly Count[]): Count {
+  return counts.reduce((sum, { done, of }) => ({ done: sum.done + done, of: sum.of + of }), { done: 0, of: 0 });
 }
 
 /** The part that the learner is in. A page outside the parts, such as an appendix, leaves them in that of their latest lab. */

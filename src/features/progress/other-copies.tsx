@@ -29,11 +29,11 @@ export function OtherCopies({ onOpen }: Props): ReactNode {
       {copies.map((other) => (
         <fieldset key={other.id}>
           <legend>{titleOf(other.copy)}</legend>
-          {new Date(other.savedAt).toLocaleString(document.documentElement.lang, DATE_AND_TIME)}
-          <button type="button" className="button-text" onClick={() => onOpen(other)}>
+          <span>{new Date(other.savedAt).toLocaleString(document.documentElement.lang, DATE_AND_TIME)}</span>
+          <button type="button" className="button-quiet" onClick={() => onOpen(other)}>
             {progressText.openCopy()}
           </button>
-          <button type="button" className="button-text" onClick={() => remove(other)}>
+          <button type="button" className="button-quiet" onClick={() => remove(other)}>
             {progressText.deleteCopy()}
           </button>
         </fieldset>

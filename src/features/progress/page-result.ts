@@ -9,14 +9,17 @@ import type { ReportedLab } from "./use-all-labs.ts";
 
 export type Count = Readonly<Record<"done" | "of", number>>;
 
-/** Each level, each required lab and the whole quiz is one exercise. */
+/** Each level, each required lab and the whole quiz counts as one. */
 export interface PageResult extends Count {
-  /** It can be so with exercises left: the levels before a finale may be skipped. */
+  /** It can be so before all is done: the levels before a finale may be skipped. */
   readonly isComplete: boolean;
+  /** The levels and the required labs. */
+  readonly labs: readonly { readonly lab: ReportedLab; readonly isDone: boolean }[];
   readonly quiz: QuizResult;
 }
 
 export interface QuizResult {
+  readonly isDone: boolean;
   readonly of: number;
   /** Answered correctly, at first or in a review. */
   readonly right: number;
@@ -29,11 +32,11 @@ export interface QuizResult {
 export function resultOfPage(progress: Progress, page: string, labs: readonly ReportedLab[]): PageResult {
   const required = labs.filter(({ placement }) => placement === "lesson");
   const quiz = resultOfQuiz(progress, page);
-  const quizzes = page in course.questions ? [quiz.right === quiz.of] : [];
-  const exercises = [
-    ...required.flatMap((lab) => lab.levels ?? [lab]).map(({ id }) => hasSolved(progress, id)),
-    ...quizzes,
-  ];
+  const quizzes = page in course.questions ? [quiz.isDone] : [];
+  const results = required
+    .flatMap((lab) => lab.levels ?? [lab])
+    .map((lab) => ({ lab, isDone: hasSolved(progress, lab.id) }));
+  const exercises = [...results.map(({ isDone }) => isDone), ...quizzes];
   const needed = [...required.map((lab) => isItemSolved(progress, lab)), ...quizzes];
   return {
     done: exercises.filter(Boolean).length,
@@ -41,6 +44,7 @@ export function resultOfPage(progress: Progress, page: string, labs: readonly Re
     isComplete:
       withMergedChapters([page]).some((id) => progress.completed.includes(id)) ||
       (needed.length > 0 && needed.every(Boolean)),
+    labs: results,
     quiz,
   };
 }
@@ -53,6 +57,7 @@ function resultOfQuiz(progress: Progress, page: string): QuizResult {
   const ids = [...(course.questions[page] ?? []), ...furtherQuestionsOf(page).filter(isRight)];
   const left = ids.filter((id) => !isRight(id));
   return {
+    isDone: left.length === 0,
     of: ids.length,
     right: ids.length - left.length,
     missed: left.filter(isAnswered).length,

@@ -1,55 +1,54 @@
 import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
-import { seriesText } from "../../text/series.ts";
 import { book } from "../../ui/contents/contents.ts";
 import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
 import { useProgress } from "../../ui/use-progress.ts";
-import { ChapterList, furtherGroups, type PageGroup } from "./chapter-list.tsx";
-import { Standing, useCurrentPart } from "./standing.tsx";
+import { RuleSheets } from "./map/rule-sheets.tsx";
+import { countSolved, mapSubject } from "./map/stops.ts";
+import { SubjectMap } from "./map/subject-map.tsx";
+import { OtherParts } from "./other-parts.tsx";
+import { Standing } from "./standing.tsx";
 import { Backups, StorageWarning } from "./storage.tsx";
 import { progressText } from "./text/progress.ts";
-import { useAllLabs } from "./use-all-labs.ts";
 import { useDueCount } from "./use-summary.ts";
 import "./progress.css";
+import "./progress-screen.lazy.css";
 
 const EarlierWork = lazyComponent(async () => (await import("./earlier/earlier-work.tsx")).EarlierWork);
 const MergedClusters = lazyComponent(async () => (await import("./earlier/merged-clusters.tsx")).MergedClusters);
 
-/** What is left of the learner's part and of the nine subjects, their results in the other parts, and backups. */
+const SUBJECT_CHAPTERS = book.parts.flatMap(({ division, chapters }) => (division === "subjects" ? chapters : []));
+
+/** The map of the nine subjects, the rules that their levels have left, the results in the other parts, and backups. */
 export function ProgressScreen(): ReactNode {
   const state = useProgress();
-  const labs = useAllLabs();
   const due = useDueCount();
-  const part = useCurrentPart();
-  const [, subjects = part] = book.parts;
-  const others = [...book.parts.filter((other) => other !== part && other !== subjects), ...furtherGroups(labs)];
-  const listOf = ({ title, chapters }: PageGroup): ReactNode => (
-    <div key={title}>
-      <h2>{title}</h2>
-      <ChapterList pages={chapters} labs={labs} hasDetails />
-    </div>
-  );
+  const subjects = SUBJECT_CHAPTERS.map((chapter) => mapSubject(state.progress, chapter));
+  const count = countSolved(subjects.flatMap(({ levels }) => levels));
   return (
-    <main className="progress-page">
+    <main className="progress-page progress-map-page" data-styles="overview-css">
       <div className="progress-head">
-        <h1>{progressText.title()}</h1>
-        <p className="inline-list">
-          {due === 0 ? null : (
-            <Link to="/review/" data-due="">
-              {progressText.reviewDue({ count: due })}
-            </Link>
-          )}
-          <Link to="/questions/?subjects">{seriesText.answers()}</Link>
-        </p>
+        <div>
+          <h1>{progressText.title()}</h1>
+          <p>
+            <b>{progressText.levelsSolved(count)}</b>
+            {count.solved === 0 ? ` · ${progressText.invitation()}` : null}
+            {due === 0 ? null : (
+              <>
+                {" · "}
+                <Link to="/review/" data-due="">
+                  {progressText.reviewDue({ count: due })}
+                </Link>
+              </>
+            )}
+          </p>
+        </div>
+        <Standing />
       </div>
       <StorageWarning state={state} />
-      <Standing />
-      <ChapterList pages={part.chapters} labs={labs} hasDetails />
-      {part === subjects ? null : listOf(subjects)}
-      <details className="progress-others" data-pagefind-ignore="">
-        <summary>{progressText.otherParts()}</summary>
-        {others.map(listOf)}
-      </details>
+      <SubjectMap subjects={subjects} />
+      <RuleSheets subjects={subjects} />
+      <OtherParts />
       <EarlierWork />
       <MergedClusters />
       <Backups />

@@ -10,3 +10,8 @@ export function QuizRemainder({ page, quiz }: { readonly page: BookPage; readonl
   if (open.length === 0) return <Link to="/review/">{progressText.quizMissed({ count: missed })}</Link>;
   return <Link to={`${page.path}#quiz-${open[0]}`}>{progressText.quizOpen({ count: open.length })}</Link>;
 }
+
+/** Whether the quiz has been begun, and still needs something. */
+export function isUnfinished({ isDone, open, of }: QuizResult): boolean {
+  return !isDone && open.length < of;
+}

@@ -9,17 +9,15 @@ import { findLevelLeftBehind } from "./resume-point.ts";
 import { progressText } from "./text/progress.ts";
 import "./standing.css";
 
-/** How far the learner is in their part of the book, and the button that continues. */
+/** The button that continues. A learner outside the nine subjects also sees how far they are in their part. */
 export function Standing(): ReactNode {
   const part = useCurrentPart();
   const count = countPart(useProgress().progress, part);
+  const isShown = part.division !== "subjects" && count.done > 0;
   return (
     <div className="standing" data-pagefind-ignore="">
-      <label>
-        {progressText.partCount({ part: part.title, ...count })}
-        <progress value={count.done} max={count.of} />
-      </label>
       <Resume />
+      {isShown ? <span>{progressText.partCount({ part: part.title, ...count })}</span> : null}
       <LevelLeftBehind />
     </div>
   );

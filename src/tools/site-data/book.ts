@@ -154,13 +154,13 @@ function describeChapter(page: ChapterPage, pages: readonly Page[], exercises: B
   const commands = blocksOf(text)
     .filter((block) => block.title === undefined && ["sh", "bash"].includes(block.language))
     .flatMap((block) => block.text.trim().split("\n")).length;
+  const labs = [...levels, ...single];
   const minutes = {
     reading: minutesToRead(countWords(text)),
-    exercises: minutesForExercises({ commands, questions, labs: [...levels, ...single] }),
+    exercises: labs.length + questions === 0 ? 0 : minutesForExercises({ commands, questions, labs }),
   };
-  const count = levels.length + single.length + Math.min(questions, 1);
   const question = hasInterviewQuestion(page) ? { hasQuestion: true } : {};
-  return { order, id, title, chinese, needs, path, exercises: count, minutes, ...question, ...sourceNotesIn(text) };
+  return { order, id, title, chinese, needs, path, minutes, ...question, ...sourceNotesIn(text) };
 }
 
 /** A page has source notes if it has a block of them, cites a claim, or asks questions about them. */

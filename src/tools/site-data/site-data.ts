@@ -29,6 +29,7 @@ import { listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
 import { linkSection } from "./lessons.ts";
 import { forwardRetiredLabs, linkReplacements, linksOfLab, nameOfSeries } from "./lab-links.ts";
+import { listLevelRules } from "./level-rules.ts";
 import { makeQuestionIndex } from "./question-index.ts";
 import { makePlaygrounds } from "./playground-cards.ts";
 import { sourceDirOf } from "../site/site-languages.ts";
@@ -98,6 +99,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     { name: "source-project.json", data: { ...readApplication(siteDir), "README.md": readme.text } },
     { name: "book.json", data: book },
     { name: "labs.json", data: course },
+    { name: "rules.json", data: listLevelRules(cards) },
     { name: "replacements.json", data: linkReplacements(course.labs, pages) },
     { name: "question-index.json", data: makeQuestionIndex(pages) },
     { name: "replay-text.json", data: replayTextIn(words) },

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { copyPath, removeFile, removePath } from "../../disk/files.mjs";
 import { inlineSuspenseContent } from "./inline-suspense.ts";
+import { withPageStyles } from "./page-styles.ts";
 import { writeSearchIndex } from "./search-index.ts";
 import { readCatalog, sourceDirOf } from "./site-languages.ts";
 
@@ -30,12 +31,16 @@ export function finishLanguage(site: Site, language: string, languages: readonly
   const { siteDir, outDir, baseUrl, assets } = site;
   const path = language === languages[0] ? "" : `${language}/`;
   const top = { dir: path === "" ? outDir : dirname(outDir), url: baseUrl.slice(0, baseUrl.length - path.length) };
-  const preloads = fontPreloads(assets, top);
+  const urls = assets.map((file) => top.url + relative(top.dir, file).split(sep).join("/"));
+  const preloads = fontPreloads(urls);
   const apart = ["assets", ...languages].map((name) => join(outDir, name, sep));
   const ownFiles = (): readonly string[] =>
     filesBelow(outDir).filter((file) => !apart.some((other) => file.startsWith(other)));
   for (const page of ownFiles().filter((file) => file.endsWith(".html"))) {
-    const html = inlineSuspenseContent(readFileSync(page, "utf8")).replace("</title>", `</title>${preloads}`);
+    const html = withPageStyles(inlineSuspenseContent(readFileSync(page, "utf8")), urls).replace(
+      "</title>",
+      `</title>${preloads}`,
+    );
     const forwarding = page === join(top.dir, "404.html") ? withForwarding(html, top.url, languages.slice(1)) : html;
     writeFileSync(page, withPolicy(path === "" ? forwarding : withSharedAssets(html, baseUrl, top.url)));
   }
@@ -53,10 +58,9 @@ export function finishLanguage(site: Site, language: string, languages: readonly
 }
 
 /** A font that arrives after the first paint makes the browser lay out the whole page again. */
-function fontPreloads(assets: readonly string[], top: Record<"dir" | "url", string>): string {
-  return assets
-    .filter((file) => file.endsWith(".woff2"))
-    .map((file) => top.url + relative(top.dir, file).split(sep).join("/"))
+function fontPreloads(urls: readonly string[]): string {
+  return urls
+    .filter((url) => url.endsWith(".woff2"))
     .map((url) => `<link rel="preload" as="font" type="font/woff2" href="${url}" crossorigin>`)
     .join("");
 }

@@ -186,6 +186,14 @@ const SPLIT_CHUNKS = {
       enforce: true,
       priority: 70,
     },
+    overviewCss: {
+      name: "overview-css",
+      type: "css/mini-extract",
+      test: /[\\/]features[\\/](?:progress|book[\\/]practice)[\\/].*\.lazy\.css/,
+      chunks: "all",
+      enforce: true,
+      priority: 70,
+    },
     yearCss: {
       name: "year-css",
       type: "css/mini-extract",

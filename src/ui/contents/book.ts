@@ -48,9 +48,7 @@ export interface BookChapter extends BookPage {
   readonly chinese: string;
   /** The ids of the chapters to read first. */
   readonly needs: readonly string[];
-  /** Its levels, its labs apart from those under "More practice", and its quiz, which counts as one. */
-  readonly exercises: number;
-  /** Estimates. Running the text's commands counts as an exercise. */
+  /** Estimates. The exercises are its levels, required labs, quiz and commands. A chapter with nothing to grade has 0 for them. */
   readonly minutes: Readonly<Record<"reading" | "exercises", number>>;
   /** Whether it ends with an interview question. Those chapters form the course that mirrors the source notes. */
   readonly hasQuestion?: boolean;

@@ -11,7 +11,10 @@ import { shortTitle } from "../../../ui/contents/short-title.ts";
 import type { Subject } from "../../../ui/contents/subjects.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { DoneLabel, DoneMark } from "../../../ui/done-mark.tsx";
-import { TilePicture, usePreviewMotion } from "../gallery/gallery.tsx";
+import { TilePicture } from "../../../ui/tile-picture.tsx";
+import { bookText } from "../../../text/book.ts";
+import { usePreviewMotion } from "../gallery/use-preview-motion.tsx";
+import "../gallery/gallery.css";
 import "./subjects.css";
 
 /** A card for each subject, which opens its chapter, and offers its first open level. */
@@ -62,11 +65,15 @@ function SubjectCard({ subject, isMoving }: CardProps): ReactNode {
           <span className="visually-hidden">{name} </span>
           {offer.label}
         </Link>
-        <span role="img" aria-label={seriesText.solvedOf({ solved: solved.length, of: levels.length })}>
-          {levels.map((level) => (
-            <DoneMark key={level} isDone={solved.includes(level)} />
-          ))}
-        </span>
+        {solved.length === 0 ? (
+          <span>{bookText.minutesToPractice({ minutes: chapter.minutes.exercises })}</span>
+        ) : (
+          <span role="img" aria-label={seriesText.solvedOf({ solved: solved.length, of: levels.length })}>
+            {levels.map((level) => (
+              <DoneMark key={level} isDone={solved.includes(level)} />
+            ))}
+          </span>
+        )}
       </p>
     </li>
   );

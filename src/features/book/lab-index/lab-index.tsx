@@ -49,7 +49,8 @@ export function LabIndex(): ReactNode {
     .filter(({ id }) => labItems.some((lab) => lab.page === id));
   const byPage = new Map(subjects.map(({ id }) => [id, matches.filter((lab) => lab.page === id)]));
   const isFiltered = isSearching || matches.length < labItems.length;
-  const count = matches.flatMap((lab) => lab.levels ?? [lab]).length;
+  const found = matches.flatMap((lab) => lab.levels ?? [lab]);
+  const levels = found.filter(({ level }) => level !== undefined).length;
   return (
     <div className="lab-index" data-pagefind-ignore="">
       <form className="claim-filter" role="search" onSubmit={(event) => event.preventDefault()}>
@@ -75,9 +76,11 @@ export function LabIndex(): ReactNode {
           value={state}
           onChange={setState}
         />
-        <output>{bookText.labs({ count })}</output>
+        <output>
+          {labIndexText.labs({ count: found.length - levels })} · {labIndexText.levels({ count: levels })}
+        </output>
       </form>
-      {count === 0 ? <p>{labIndexText.noMatch()}</p> : null}
+      {found.length === 0 ? <p>{labIndexText.noMatch()}</p> : null}
       {groups().map(({ title, pages }) => {
         const shown = pages.filter(({ id }) => (byPage.get(id) ?? []).length > 0);
         return shown.length === 0 ? null : (

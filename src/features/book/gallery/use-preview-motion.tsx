@@ -1,0 +1,14 @@
+import { type ReactNode, useState } from "react";
+import { exploreText } from "../../../pictures/text/explore.ts";
+import { useMayMove } from "../../../ui/use-motion.ts";
+
+export function usePreviewMotion(): { readonly isMoving: boolean; readonly pauseButton: ReactNode } {
+  const mayMove = useMayMove();
+  const [isPaused, setPaused] = useState(false);
+  const pauseButton = (
+    <button type="button" className="gallery-pause" onClick={() => setPaused(!isPaused)}>
+      {isPaused ? exploreText.animatePreviews() : exploreText.stopPreviews()}
+    </button>
+  );
+  return { isMoving: mayMove && !isPaused, pauseButton };
+}
