@@ -4,7 +4,7 @@ import { advance, outcomeOf, viewFacts, type World } from "@workbook/engine";
 import { type Execution, keyframesOf } from "@workbook/labs";
 import type { PictureResult, Run } from "../../contract.ts";
 import { findLastKey, raftFacts } from "./facts.ts";
-import { withSteps } from "./figure-steps.ts";
+import { followSteps } from "./figure-steps.ts";
 import type { DrawnMember, KeyScene, RaftOptions } from "./key-model.ts";
 import { readKeyScene } from "./key-reader.ts";
 import { latestValue } from "./key-shops.ts";
@@ -22,7 +22,7 @@ export function readFigure(run: Run, options: RaftOptions): PictureResult<RaftPi
   // A figure with a speed keeps running, and is read again and again, so it needs only the present.
   const keepsRunning = figure?.spec.speed !== undefined;
   const worlds = keepsRunning ? [execution.world] : sampleWorlds(execution);
-  const addSteps = keepsRunning ? undefined : withSteps(run, key);
+  const addSteps = keepsRunning ? undefined : followSteps(run, key);
   const snapshotAt = followSnapshot(execution, worlds, key);
   const samples = worlds.map((world): RaftFrame => {
     const { data } = read(world);

@@ -4,7 +4,7 @@ import type { RecordedRun } from "../../contract.ts";
 import type { RaftShop } from "./key-model.ts";
 
 /** Returns a function that adds to the shops of a world the steps that they have taken by then. */
-export function withSteps(
+export function followSteps(
   { start, execution }: RecordedRun,
   key: string,
 ): (shops: readonly RaftShop[], world: World) => readonly RaftShop[] {

@@ -27,7 +27,7 @@ interface Tally {
 }
 
 /** The one count that the scene shows. Votes matter more than copies while there is no leader. */
-export function tallyOf(scene: KeyScene): Tally | undefined {
+function tallyOf(scene: KeyScene): Tally | undefined {
   const { show, voters, acceptsWrites, quorum } = scene;
   const against = (text: string, count: number): Tally => ({
     text,

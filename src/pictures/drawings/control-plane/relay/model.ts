@@ -56,7 +56,7 @@ export interface RelayVisit extends Step {
   readonly end: number;
 }
 
-export interface Outage {
+interface Outage {
   readonly component: Component;
   /** A kubelet or kube-proxy on another node keeps running. */
   readonly nodes: readonly string[];
