@@ -5,7 +5,7 @@ import { addressMapText } from "../../../text/address-map.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
 import { WON_STYLE } from "../../kit/shapes/goal.tsx";
-import { stepAt, StepList, stepListHeight } from "../../kit/shapes/step-list.tsx";
+import { stepAt, StepList, stepListHeight } from "../../kit/canvas/step-list.tsx";
 import { CableScene } from "./cable-scene.tsx";
 import { layOut } from "./layout.ts";
 import { type AddressMap, type AddressMapOptions, REVEAL } from "./model.ts";

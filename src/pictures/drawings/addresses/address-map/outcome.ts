@@ -1,6 +1,6 @@
 // What a step of a figure has shown, in a few words.
 import { addressMapText } from "../../../text/address-map.ts";
-import type { ListedStep } from "../../kit/shapes/step-list.tsx";
+import type { ListedStep } from "../../kit/canvas/step-list.tsx";
 import { classAt, overlapsAnother } from "./addresses.ts";
 import { type AddressMap, type Cable, isCramped } from "./model.ts";
 

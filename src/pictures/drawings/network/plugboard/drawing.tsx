@@ -6,7 +6,7 @@ import { plugboardText } from "../../../text/plugboard.ts";
 import type { DrawingProps, Verdict } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
 import { progress } from "../../kit/layout/motion.ts";
-import { type ListedStep, stepAt, StepList, stepListHeight } from "../../kit/shapes/step-list.tsx";
+import { type ListedStep, stepAt, StepList, stepListHeight } from "../../kit/canvas/step-list.tsx";
 import { Agents } from "./agents.tsx";
 import { Calls, whileCalling } from "./calls.tsx";
 import { GoalLabels, GoalOutlines } from "./goals.tsx";

@@ -1,8 +1,8 @@
 // The steps of a figure above its picture. Each keeps its outcome, so that the last frame tells all of them.
 import type { ReactNode } from "react";
-import { NARROW } from "../canvas/canvas.tsx";
-import { INK } from "./strokes.tsx";
-import { Text } from "./text.tsx";
+import { NARROW } from "./canvas.tsx";
+import { INK } from "../shapes/strokes.tsx";
+import { Text } from "../shapes/text.tsx";
 
 export interface ListedStep {
   readonly label: string;
