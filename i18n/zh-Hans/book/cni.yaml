@@ -15,8 +15,8 @@ meta.description:
   text: 一个节点，三种现象
 (top)/explorable1.caption:
   source: cf8bt5
-  linted: d2j1vb
-  text: 新节点的 Pod 网络缺了三样东西。每修好一处，就露出下一种故障现象。
+  linted: zyz5d7
+  text: 新节点的 Pod 网络缺了三样东西。每修好一处，就会暴露出下一种故障现象。
 (top)/explorable1.alt:
   source: 9qsv2c
   linted: kkg0e3
@@ -43,13 +43,13 @@ meta.description:
   text: '**在节点上修了三处，终于连通**。没有一处是 Kubernetes 自己完成的。'
 what-has-to-happen-for-each-pod:
   source: g7oeki
-  linted: 2b8lwu
+  linted: v1njb9
   text: |-
     ## Pod 需要什么：veth pair、网桥和路由
 
     Kubernetes 的**网络模型**（network model）要求每个 Pod 都有自己的 IP 地址，并且彼此访问**不经过 NAT**，也就是地址在途中不被改写。但没有哪种做法适合所有网络，所以 Kubernetes 自己并不实现这些（001-18、004-10）。
 
-    折叠起来的命令会把 `worker-1` 变成同事的那个节点，并把 `api` 放到正常的 `worker-2` 上，请只在练习集群里运行：
+    下面折叠的命令会把 `worker-1` 变成同事的那个节点，并把 `api` 放到正常的 `worker-2` 上，请只在练习集群里运行：
 
     [[1]]
 
@@ -149,8 +149,8 @@ read-the-configuration/explorable1.pictures.0.steps.1.label:
   text: 写入 conflist
 read-the-configuration/explorable1.results.0.text:
   source: cui1m3
-  linted: japal2
-  text: '**只要有这个文件，节点就是 `Ready`**。文件里列出了给 Pod 接线的插件，其中还缺一个。'
+  linted: zacgdd
+  text: '**只要有这个文件，节点就是 `Ready`**。文件里列出了给 Pod 接线的插件，但其中一个在节点上还不存在。'
 who-calls-whom:
   source: kadu0p
   linted: 2j67ig
@@ -194,8 +194,8 @@ who-calls-whom/explorable1.pictures.0.steps.1.label:
   text: 把它放回去
 who-calls-whom/explorable1.results.0.text:
   source: xbzc8a
-  linted: oxewas
-  text: '**插件给 `web` 配齐三样东西**，容器才会启动。'
+  linted: h7a58j
+  text: '**插件给 `web` 配齐网线、地址和路由**，容器才会启动。'
 between-nodes-routes-or-tunnels:
   source: wetjxp
   linted: c9obvw
@@ -227,8 +227,8 @@ between-nodes-routes-or-tunnels/explorable1.caption:
   text: '`web` 向 `api` 发 ping。节点如果没有通往对方 Pod 的路由，就会把数据包交给路由器，路由器再把它丢弃。'
 between-nodes-routes-or-tunnels/explorable1.alt:
   source: aw6v0k
-  linted: ncak0h
-  text: 没有路由时，web 发出的 ping 丢在路由器上。worker-1 有了路由，ping 能到达，应答却丢了。worker-2 也有了路由，应答才能返回。
+  linted: nixjyh
+  text: 没有路由时，web 发出的 ping 被路由器丢弃。worker-1 有了路由，ping 能到达，应答却丢了。worker-2 也有了路由，应答才能返回。
 between-nodes-routes-or-tunnels/explorable1.pictures.0.steps.0.label:
   source: s7iiin
   linted: q6vc27
@@ -311,8 +311,8 @@ overlay:
     [[3]]
 overlay/explorable1.title:
   source: 5wm2d9
-  linted: i1cw01
-  text: 节点之间隔着路由器时，ping 装在另一个数据包里传送
+  linted: vdtcw5
+  text: 节点之间隔着路由器，ping 就得封装后再发
 overlay/explorable1.caption:
   source: 1gqldu
   linted: 7kz9j7
@@ -366,8 +366,8 @@ when-addresses-run-out/explorable1.caption:
   text: 这个节点只有两个地址。`host-local` 每分出一个就保存一个文件，里面是 Pod 的沙箱 ID。
 when-addresses-run-out/explorable1.alt:
   source: wvu9yx
-  linted: lc7fae
-  text: 如果 web-2 因崩溃而结束，它的地址文件会留下，web-3 就分不到地址。如果以 DEL 结束，文件会删除，web-3 就能得到这个地址。
+  linted: us85ki
+  text: 如果 web-2 因崩溃而结束，它的地址文件会留下，web-3 就分不到地址。如果结束时调用了 DEL，文件就会删除，web-3 就能得到这个地址。
 when-addresses-run-out/explorable1.controls.end.label:
   source: r3jr4f
   linted: 4shdf5
@@ -491,7 +491,7 @@ calico-and-cilium/explorable1.results.5.text:
   text: '**Pod 接通了**。应答沿默认路由返回。'
 troubleshooting:
   source: bjxqyq
-  linted: x7dgvk
+  linted: 39tyk7
   text: |-
     ## 故障排查
 
@@ -499,7 +499,7 @@ troubleshooting:
     | --- | --- | --- |
     | `NotReady`，并带有 `NetworkPluginNotReady` 和 `cni plugin not initialized` | 没有 conflist，或第一个文件无效 | 在节点上执行 `crictl info`，查看 `lastCNILoadStatus` |
     | `no IP addresses available` | 网段太小，或地址泄漏 | `ls /var/lib/cni/networks/NAME` |
-    | `subnet.env: no such file or directory` | Flannel 的 Agent 已崩溃，或无法向节点写入文件 | 用 `kubectl logs` 查看 Flannel 的 Agent 的日志 |
+    | `subnet.env: no such file or directory` | Flannel 的 Agent 已崩溃，或无法向节点写入文件 | 用 `kubectl logs` 查看 Flannel Agent 的日志 |
     | 只有同一节点上的 Pod 能互通 | 缺少路由，或防火墙拦截了隧道 | 在节点上执行 `ip route` |
     | Pod 的地址不在预期的网段内 | 残留的 conflist 排在了最前面 | `ls /etc/cni/net.d` |
     | `Failed to create pod sandbox`，并带有 `failed to setup network for sandbox` | 某个 CNI 插件出错或不存在 | `kubectl describe pod POD` |

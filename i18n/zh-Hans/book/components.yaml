@@ -23,8 +23,8 @@ meta.description:
   text: kubectl 收到了 API 服务器的回复，变更却卡在已停止的控制器管理器前。控制器管理器运行时，调度器和 kubelet 也会各自完成一步。
 (top)/explorable1.controls.controllers.label:
   source: asgzi7
-  linted: bwnp9b
-  text: 控制器
+  linted: 2qfjd0
+  text: 控制器管理器
 (top)/explorable1.controls.controllers.options.0.label:
   source: gmwgja
   linted: zouea3
@@ -64,8 +64,8 @@ follow-one-deployment/explorable1.title:
   text: 控制器先对比，再纠正
 follow-one-deployment/explorable1.caption:
   source: 6gfyky
-  linted: 48jfps
-  text: etcd 存好变更，kubectl 的事就完了。随后控制器清点 Pod。
+  linted: n3y8ht
+  text: 变更一存入 etcd，kubectl 的任务就结束了。随后控制器清点 Pod。
 follow-one-deployment/explorable1.alt:
   source: xslm9v
   linted: tuzzbe
@@ -129,8 +129,8 @@ the-control-plane-and-the-nodes/explorable1.pictures.0.label:
   text: Deployment
 the-control-plane-and-the-nodes/explorable1.results.0.text:
   source: nftdcw
-  linted: xmx581
-  text: '**Pod 在 API 服务器里等待**。没有组件会调用调度器，所以也没有调用失败。'
+  linted: 1tt4ud
+  text: '**Pod 在 API 服务器里等待**。没有组件会调用调度器，所以也不会有调用报错。'
 the-control-plane-and-the-nodes/explorable1.results.1.text:
   source: gn2j91
   linted: fv3t4m
@@ -150,8 +150,8 @@ container-runtime:
     [[2]]
 container-runtime/explorable1.title:
   source: w0ulkp
-  linted: 0mjeae
-  text: 只有 Pod 所在节点的 kubelet 动手
+  linted: toroe3
+  text: Pod 只由所在节点的 kubelet 处理
 container-runtime/explorable1.caption:
   source: d4eks2
   linted: z52yk6
@@ -207,8 +207,8 @@ scheduler/explorable1.results.0.text:
   text: 没有节点通过过滤，所以 **Pod 一直处于 Pending 状态**。
 scheduler/explorable1.results.1.text:
   source: uwjbwv
-  linted: oizvim
-  text: '**Pod 绑定到了 `<<node>>`**，放得下它的节点里，这个最空闲。'
+  linted: glz9kz
+  text: '**Pod 绑定到了 `<<node>>`**，在放得下它的节点里，这个节点最空闲。'
 kubelet:
   source: lymbux
   linted: kd8xjd
@@ -230,8 +230,8 @@ kubelet/explorable1.title:
   text: 心跳表明节点还活着
 kubelet/explorable1.caption:
   source: dtjiyt
-  linted: tx74zy
-  text: 每个 kubelet 每 10 秒发送一次心跳，随后我们停掉 `worker-2` 上的那个。
+  linted: 2cwuut
+  text: 每个 kubelet 每 10 秒发送一次心跳，直到我们停掉 `worker-2` 上的 kubelet。
 kubelet/explorable1.alt:
   source: v9ynt8
   linted: 6dfmye
@@ -257,16 +257,16 @@ kube-proxy/explorable1.title:
   text: 每个 kube-proxy 都添加一条规则
 kube-proxy/explorable1.caption:
   source: b23wc9
-  linted: wipywd
-  text: 用户的请求从底部进来。看看新 Pod 何时收到第一个。
+  linted: tiy2x2
+  text: 用户的请求从底部进来。看看新 Pod 何时收到第一个请求。
 kube-proxy/explorable1.alt:
   source: fmkhso
   linted: k05vod
   text: kubelet 报告 Pod 已就绪，控制器把它列入 EndpointSlice。两个 kube-proxy 各添加一条规则，请求开始到达这个 Pod。
 kube-proxy/explorable1.results.0.text:
   source: th0idq
-  linted: winsru
-  text: 规则里有了新 Pod，所以**<<serving>> 个 Pod 都收到了请求**。请求不经过任何组件。
+  linted: n9i34a
+  text: '**<<serving>> 个 Pod 都收到了请求**，因为规则里有了新 Pod。请求不经过任何组件。'
 add-ons:
   source: ss0l8j
   linted: watg8n
@@ -340,12 +340,12 @@ find-the-missing-step:
     [[2]]
 find-the-missing-step/explorable1.title:
   source: dda57a
-  linted: zaq3lb
-  text: 最先缺了哪一步，就怀疑哪个组件
+  linted: 5gkqyu
+  text: 卡在哪一步，就怀疑哪个组件
 find-the-missing-step/explorable1.caption:
   source: 1vvjus
-  linted: wgqyye
-  text: 底部的第一个问题用 `kubectl get deployments` 回答，其余的用 `kubectl get pods -o wide`。
+  linted: fcarc9
+  text: 图下方的几个问题，第一个用 `kubectl get deployments` 查，其余的用 `kubectl get pods -o wide`。
 find-the-missing-step/explorable1.alt:
   source: 4nzwy5
   linted: 6z09zt
@@ -395,8 +395,8 @@ what-keeps-working/explorable1.caption:
   text: 点击一个组件让它停止，变更能走到哪一步？
 what-keeps-working/explorable1.alt:
   source: j04hdn
-  linted: gug1q0
-  text: 变更依次经过各个组件，遇到停止的组件就等待或被弹回。用户的请求仍然不断到达 Pod。
+  linted: efbvqs
+  text: 变更依次经过各个组件，遇到停止的组件就只能等待，或者直接失败。用户的请求仍然不断到达 Pod。
 what-keeps-working/explorable1.controls.stopped.label:
   source: dm1ftz
   linted: iqmwte

@@ -17,8 +17,8 @@ meta.description:
   text: 一次写入，三份数据
 (top)/explorable1.caption:
   source: 9435w0
-  linted: er8caw
-  text: 客户端把库存 `stock` 写成五把茶壶。领导者没了，这次写入还在吗？
+  linted: 1mpqr9
+  text: 客户端写入库存 `stock`：五把茶壶。如果领导者崩溃，这次写入还在吗？
 (top)/explorable1.alt:
   source: 5o76g5
   linted: mcr6bl
@@ -89,8 +89,8 @@ members-and-quorum/explorable1.controls.slow.options.1.label:
   text: 两个成员
 members-and-quorum/explorable1.results.0.text:
   source: fa2j2y
-  linted: sapqxr
-  text: '**三份中存下两份，写入就确认了**，因为已经构成多数派。`etcd-3` 稍后会跟上。'
+  linted: zv1uld
+  text: '**三个成员中有两个存下，写入就得到确认**，因为已经构成多数派。`etcd-3` 稍后会跟上。'
 members-and-quorum/explorable1.results.1.text:
   source: 72vby4
   linted: w4rqlk
@@ -118,8 +118,8 @@ electing-a-new-leader/explorable1.caption:
   text: 跟随者外面的圆环是它的计时器，每收到一次心跳就重置。
 electing-a-new-leader/explorable1.alt:
   source: e65o1s
-  linted: pyccqb
-  text: 领导者崩溃后，跟随者的计时器不断减少。最先到期的那个请求投票，得票后成为下一任期的领导者。旧领导者回来后成为跟随者。
+  linted: 4uf78g
+  text: 领导者崩溃后，跟随者的计时器不再重置。最先到期的跟随者开始拉票，得票后成为下一任期的领导者。旧领导者回来后成为跟随者。
 electing-a-new-leader/explorable1.controls.back.label:
   source: ug0xbu
   linted: uhzsbx
@@ -204,8 +204,8 @@ network-partitions/explorable1.controls.moment.options.0.label:
   text: 发出之前
 network-partitions/explorable1.controls.moment.options.1.label:
   source: std65d
-  linted: 7w1mju
-  text: 刚发出后
+  linted: o1gdoj
+  text: 发出之后
 network-partitions/explorable1.results.0.text:
   source: sywsaf
   linted: q44gfr
@@ -282,8 +282,8 @@ lost-updates/explorable1.title:
   text: 两个客户端都写，后写的说了算
 lost-updates/explorable1.caption:
   source: fa9q4c
-  linted: 7wftqt
-  text: Ann 添一把茶壶，Bob 拿走全部五把。货架上是各自最近看到的数量。
+  linted: 3g7lwq
+  text: Ann 添一把茶壶，Bob 拿走全部五把。两个货架分别显示他们最近看到的数量。
 lost-updates/explorable1.alt:
   source: ynpas3
   linted: deeh3c
@@ -333,12 +333,12 @@ concurrent-writes-and-resourceversion/explorable1.title:
   text: 写入时带上修订号
 concurrent-writes-and-resourceversion/explorable1.caption:
   source: esdbf4
-  linted: g30ru8
-  text: 先后顺序不变，但这次 Ann 要求修订号仍是她读到的那个才写入。
+  linted: uh0qth
+  text: 先后顺序不变，但这次 Ann 的写入带了条件：修订号必须还是她读到的那个。
 concurrent-writes-and-resourceversion/explorable1.alt:
   source: nygusg
-  linted: w66szp
-  text: Bob 的写入增大了修订号，所以 Ann 的写入遭到拒绝。她重新读取，再写入正确的值。
+  linted: 8nlwny
+  text: Bob 写入后修订号变大了，所以 Ann 的写入遭到拒绝。她重新读取，再写入正确的值。
 concurrent-writes-and-resourceversion/explorable1.controls.retry.label:
   source: k8lbzn
   linted: bnsy0o
@@ -453,8 +453,8 @@ snapshot-and-restore/explorable1.caption:
   text: 保存快照，卖出一把茶壶，再误把库存改成 0。
 snapshot-and-restore/explorable1.alt:
   source: 9logxt
-  linted: u1l8l1
-  text: 三个成员最终存的都是错误的值。只有快照里还有早先的值，但除非是卖出之后保存的，否则不含这笔销售。
+  linted: b4qiy7
+  text: 三个成员最终存的都是错误的值。只有快照里还有早先的值，但除非是卖出之后保存的，否则不含这次卖出的记录。
 snapshot-and-restore/explorable1.controls.saved.label:
   source: u24419
   linted: cujk4t
@@ -469,8 +469,8 @@ snapshot-and-restore/explorable1.controls.saved.options.1.label:
   text: 卖出之后
 snapshot-and-restore/explorable1.results.0.text:
   source: 327pxn
-  linted: dsq0hj
-  text: '**每个成员都存下了错误的值**。从快照恢复能撤销它，但那笔销售也会一并撤销。'
+  linted: rjcklj
+  text: '**每个成员都存下了错误的值**。从快照恢复能撤销误操作，但卖出的记录也会一起丢失。'
 snapshot-and-restore/explorable1.results.1.text:
   source: zv7nfm
   linted: ds7yoa
@@ -540,12 +540,12 @@ in-production/explorable1.results.2.text:
   text: '**还在路上**。写入尚未到达领导者 <<leader>>。'
 in-production/explorable1.results.3.text:
   source: 8kc2bj
-  linted: mneibz
-  text: '**正在复制**。5 个成员中已有 <<copies>> 个持有这次写入，得到 <<quorum>> 个成员确认即可提交。'
+  linted: xbm05o
+  text: '**正在复制**。5 个成员中已有 <<copies>> 个存下了这次写入，得到 <<quorum>> 个成员确认即可提交。'
 in-production/explorable1.results.4.text:
   source: svr8dy
-  linted: 8w46uc
-  text: '**尚未提交**。5 个成员中只有 <<copies>> 个持有这次写入，而提交需要 <<quorum>> 个。'
+  linted: 5y251d
+  text: '**尚未提交**。5 个成员中只有 <<copies>> 个存下了这次写入，而提交需要 <<quorum>> 个。'
 in-production/explorable1.results.5.text:
   source: bz6gx5
   linted: trdysh
@@ -564,8 +564,8 @@ in-production/explorable1.results.8.text:
   text: '**日志恢复一致**。<<leader>> 已经覆盖了那次从未提交的写入。'
 in-production/explorable1.results.9.text:
   source: nx17p3
-  linted: n65eti
-  text: '**已提交**。5 个成员中有 <<copies>> 个持有这次写入，而 <<quorum>> 个就够了。'
+  linted: 58nvr3
+  text: '**已提交**。5 个成员中有 <<copies>> 个存下了这次写入，而 <<quorum>> 个就够了。'
 in-production/explorable1.results.10.text:
   source: ncva14
   linted: h2q8c3

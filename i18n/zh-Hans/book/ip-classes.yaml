@@ -109,8 +109,8 @@ networks-masks-and-cidr/explorable1.title:
   text: 如今由前缀决定大小：每短一位，网段就大一倍
 networks-masks-and-cidr/explorable1.caption:
   source: 3nau3e
-  linted: 0zmfuy
-  text: 前缀标出 `web` 地址中固定的位，其余各位给子网里的地址编号。
+  linted: 8tijkf
+  text: 前缀是 `web` 地址中固定不变的那些位，其余各位用来区分子网里的地址。
 networks-masks-and-cidr/explorable1.alt:
   source: q4tal4
   linted: lhgnal
@@ -133,7 +133,7 @@ networks-masks-and-cidr/explorable1.results.0.text:
   text: '**`web` 的 /24 包含数据库的地址**，所以 `web` 把数据库当成了邻居。'
 routes-where-a-packet-goes-next:
   source: jlfen9
-  linted: ttwz01
+  linted: 9nj0eg
   text: |-
     ## 路由与最长前缀匹配
 
@@ -147,7 +147,7 @@ routes-where-a-packet-goes-next:
 
     [[2]]
 
-    一个数字之差的谜底揭开了。数据库的地址落在 Pod CIDR 里，所以集群到自己的 Pod 中间去找它。没有 Pod 应答，Linux 也不会再试次优的路由。
+    一个数字之差的谜底揭开了。数据库的地址落在 Pod CIDR 里，所以集群只在自己的 Pod 里找它。没有 Pod 应答，Linux 也不会再试次优的路由。
 
     [[3]]
 
@@ -158,8 +158,8 @@ routes-where-a-packet-goes-next/explorable1.title:
   text: 数据包走前缀最长的那条路由
 routes-where-a-packet-goes-next/explorable1.caption:
   source: 4i4mr5
-  linted: 71mwxb
-  text: '`worker-1` 的每条路由都画在它覆盖的地址上，前缀长的在上层。'
+  linted: 6k2st9
+  text: '`worker-1` 的每条路由都画在它覆盖的地址范围上，前缀越长越靠上。'
 routes-where-a-packet-goes-next/explorable1.alt:
   source: ejytz2
   linted: 4ehd03
@@ -178,7 +178,7 @@ routes-where-a-packet-goes-next/explorable1.results.0.text:
   text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
   source: l5hzxe
-  linted: jhpmgz
+  linted: gswx5u
   text: |-
     ## 消除重叠
 
@@ -190,11 +190,11 @@ plan-a-clusters-addresses:
 
     [[2]]
 
-    从第二行看，数据库是 Pod 所在链路上的邻居，所以 Pod 根本不会请节点转发这个包。防火墙什么也没看到，就是这个原因。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方挪走**。
+    从第二行看，数据库是 Pod 所在链路上的邻居，所以 Pod 根本不会请节点转发这个包。防火墙什么也没看到，就是这个原因。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方换地址**。
 
     [[3]]
 
-    节点的 Pod CIDR 不能修改，所以要挪集群，通常得替换每一个节点。不如向办公网再申请一个集群网段之外的地址，或者在这样的地址上加一个代理。你拿到的是 `10.245.0.80`：
+    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。不如向办公网再申请一个集群网段之外的地址，或者在这样的地址上加一个代理。你拿到的是 `10.245.0.80`：
 
     [[4]]
 plan-a-clusters-addresses/explorable1.title:
@@ -203,8 +203,8 @@ plan-a-clusters-addresses/explorable1.title:
   text: 前缀更长的路由帮得了节点，却帮不了它的 Pod
 plan-a-clusters-addresses/explorable1.caption:
   source: n10f1f
-  linted: 8b3fu8
-  text: 每个发送方都有自己的路由。只有换地址，两者才都能连通。
+  linted: 9uq5eo
+  text: 每个发送方都有自己的路由。只有给数据库换个地址，节点和 Pod 才都能访问它。
 plan-a-clusters-addresses/explorable1.alt:
   source: l2wpww
   linted: c2ngxd
@@ -223,12 +223,12 @@ plan-a-clusters-addresses/explorable1.pictures.0.steps.1.label:
   text: 节点上的 Pod
 plan-a-clusters-addresses/explorable1.results.0.text:
   source: o25r4s
-  linted: 1jwsti
-  text: '**Pod 自己的路由仍会截走数据包**。只有一方挪走，重叠才会消除。'
+  linted: 6sc2x0
+  text: '**Pod 自己的路由仍会截走数据包**。必须有一方换地址，重叠才会消除。'
 plan-a-clusters-addresses/explorable1.results.1.text:
   source: bepv36
-  linted: ztrroo
-  text: '**两者都通了**，因为新地址在集群的网段之外。'
+  linted: t5wkt7
+  text: '**节点和 Pod 都通了**，因为新地址在集群的网段之外。'
 special-addresses:
   source: 5lcxv1
   linted: exvsa4
@@ -246,8 +246,8 @@ special-addresses/explorable1.title:
   text: 空闲的网段未必能用，因为有些地址走不远
 special-addresses/explorable1.caption:
   source: 0nxnx4
-  linted: 44s4uk
-  text: '`worker-1` 向三种地址发 ping。图钉标出了它们在全部地址中的位置。'
+  linted: 0h2gvo
+  text: '`worker-1` 向三种地址发 ping。图钉标出了它们在整个地址空间中的位置。'
 special-addresses/explorable1.alt:
   source: fo6tdm
   linted: qbtflk
@@ -326,12 +326,12 @@ private-addresses:
     [[1]]
 private-addresses/explorable1.title:
   source: 1x6vl7
-  linted: 5kyihn
-  text: 集群和办公网用的是同样三个私有网段
+  linted: 262kxo
+  text: 集群和办公网都从这三个私有网段里取地址
 private-addresses/explorable1.caption:
   source: 5n47a9
-  linted: cziiun
-  text: 每个网段都只占全部地址的一小块，这里做了放大。
+  linted: gqusqy
+  text: 每个网段都只占地址空间的一小块，图中是放大后的样子。
 private-addresses/explorable1.alt:
   source: ic0ord
   linted: ajngp6
@@ -359,8 +359,8 @@ read-the-error/explorable1.title:
   text: 从报错能看出数据包走到了哪里
 read-the-error/explorable1.caption:
   source: g69wac
-  linted: w8w4ch
-  text: '`web` 尝试连接数据库，分别在三个地方失败。'
+  linted: 6t1uib
+  text: '`web` 尝试连接数据库，三次都失败了，但失败的位置各不相同。'
 read-the-error/explorable1.alt:
   source: h0ttg8
   linted: 39tcn5
@@ -379,8 +379,8 @@ read-the-error/explorable1.pictures.0.steps.2.label:
   text: 端口不对
 read-the-error/explorable1.results.0.text:
   source: sjqtsc
-  linted: wx1kfh
-  text: '**只有遭到拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
+  linted: r9i4r9
+  text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
 nodes-pods-and-services:
   source: yzex3s
   linted: 7w92xf
@@ -412,15 +412,15 @@ nodes-pods-and-services/explorable1.alt:
   text: 节点从所在网络获得地址，从集群 CIDR 获得 Pod CIDR。Pod 的地址来自节点的 Pod CIDR，Service 的地址来自 Service CIDR。
 nodes-pods-and-services/explorable1.results.0.text:
   source: c8tdf9
-  linted: 6lszgx
-  text: '**Pod 的地址来自所在节点从集群 CIDR 分到的网段**。Service 的地址不属于任何节点。'
+  linted: wmljl5
+  text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
 where-does-a-block-end:
   source: wb9ih9
-  linted: 2jji8i
+  linted: 6aonm8
   text: |-
     ## Service CIDR 重叠时
 
-    与 Service CIDR 的重叠更难发现，因为默认没有哪条路由对应这个网段。库房有台服务器，地址是 `10.96.4.7`，它可能几个月都访问正常，直到 API 服务器恰好把它的地址分给某个新 Service。我们来制造这种情况，再访问这台服务器：
+    与 Service CIDR 的重叠更难发现，因为默认没有哪条路由对应这个网段。仓库有台服务器，地址是 `10.96.4.7`，它可能几个月都访问正常，直到 API 服务器恰好把它的地址分给某个新 Service。我们来制造这种情况，再访问这台服务器：
 
     [[1]]
 
@@ -429,8 +429,8 @@ where-does-a-block-end:
     [[2]]
 where-does-a-block-end/explorable1.title:
   source: 74itx3
-  linted: rjm7nf
-  text: 与 Service CIDR 的重叠，要等某个 Service 分到这个地址才会暴露
+  linted: gx23aq
+  text: 与 Service CIDR 重叠，要等 Service 占用该地址才暴露
 where-does-a-block-end/explorable1.caption:
   source: 9ohkao
   linted: 9oy5re

@@ -86,8 +86,8 @@ same-node/explorable1.title:
   text: 同一节点上，ARP 问遍所有 Pod，只有一个应答
 same-node/explorable1.caption:
   source: rizk5p
-  linted: xmc40l
-  text: 网桥上的每个 Pod 都能听到询问，但只有地址的主人会应答。
+  linted: vflp44
+  text: 网桥上的每个 Pod 都能听到询问，但只有拥有该地址的 Pod 才应答。
 same-node/explorable1.alt:
   source: d1kaub
   linted: vb5dw8
@@ -133,12 +133,12 @@ across-nodes:
     [[3]]
 across-nodes/explorable1.title:
   source: xnul5b
-  linted: pies20
-  text: 去另一个节点：装进另一个数据包
+  linted: 5a8u7j
+  text: 跨节点时，数据包外面再套一层
 across-nodes/explorable1.caption:
   source: sxe5wq
-  linted: 2wpz2i
-  text: 路由器只认识节点，不认识 Pod，所以隧道给它看的是节点的地址。
+  linted: a4p9zr
+  text: 路由器只认识节点，不认识 Pod，所以隧道在外层写上节点的地址。
 across-nodes/explorable1.alt:
   source: c45yz1
   linted: rqn5vk
@@ -346,8 +346,8 @@ conntrack/explorable1.pictures.0.tables.1.label:
   text: 表项状态
 conntrack/explorable1.results.0.text:
   source: ol665o
-  linted: 1pp4nn
-  text: '**`web` 拒收回包**，因为 `web` 从未访问过它的源地址。'
+  linted: 7jk6s8
+  text: '**`web` 拒收回包**，因为回包来自一个 `web` 从未访问过的地址。'
 conntrack/explorable1.results.1.text:
   source: w2b443
   linted: oi5705
@@ -377,8 +377,8 @@ dns/explorable1.title:
   text: 访问之前，客户端先解析域名
 dns/explorable1.caption:
   source: 3024xy
-  linted: cofr5u
-  text: 它逐个尝试后缀，直到 CoreDNS 查得到为止。NXDOMAIN 表示没有这个域名。
+  linted: ybsfbs
+  text: 客户端逐个尝试后缀，直到 CoreDNS 查到为止。NXDOMAIN 表示没有这个域名。
 dns/explorable1.alt:
   source: rc0h4a
   linted: 5y2g9c
@@ -422,8 +422,8 @@ snat:
     [[3]]
 snat/explorable1.title:
   source: nyhdtp
-  linted: aa8ixc
-  text: 出去的路上，SNAT 替换源地址
+  linted: ltzyx4
+  text: 出集群时，SNAT 替换源地址
 snat/explorable1.caption:
   source: d7team
   linted: 1ooyls
@@ -491,12 +491,12 @@ way-in:
     [[3]]
 way-in/explorable1.title:
   source: tsfivj
-  linted: awr1ge
-  text: 进来的路上，一次访问要两条连接
+  linted: faqk1l
+  text: 进集群时，一次访问要用两条连接
 way-in/explorable1.caption:
   source: jmvdvo
-  linted: r9jlg0
-  text: 第一条经过负载均衡器和节点的 DNAT，到 Ingress 控制器为止。
+  linted: d9jzt1
+  text: 第一条连接经过负载均衡器和节点的 DNAT，到 Ingress 控制器为止。
 way-in/explorable1.alt:
   source: jpjszs
   linted: x3xucq
@@ -519,15 +519,15 @@ way-in/explorable1.pictures.0.map.3.label:
   text: 控制器
 way-in/explorable1.results.0.text:
   source: yxcj82
-  linted: j8f4tx
-  text: '**控制器返回 404**，因为没有哪个 Ingress 有这个主机名。它不会建立第二条连接。'
+  linted: l4m4d3
+  text: '**控制器返回 404**，因为没有哪个 Ingress 匹配这个主机名。它不会建立第二条连接。'
 way-in/explorable1.results.1.text:
   source: i0l504
   linted: md641k
   text: '**控制器读取主机名，建立第二条连接**，所以在 `api` 看来，客户端就是控制器。'
 whole-trip:
   source: 4njg40
-  linted: i07hv3
+  linted: o08zx5
   text: |-
     ## 用 tcpdump 跟踪全程
 
@@ -547,7 +547,7 @@ whole-trip:
 
     [[2]]
 
-    抓不到请求，就往前查；只缺回包，就往后查；两个都有，就查回程。不断更换抓包的位置，找到最后一个能看到数据包的地方，再检查它在那里的地址对不对。
+    抓不到请求，就朝客户端的方向查；只缺回包，就朝服务端的方向查；两个都抓到了，就查回程。不断更换抓包的位置，找到最后一个能看到数据包的地方，再检查它在那里的地址对不对。
 
     [[3]]
 whole-trip/explorable1.title:
@@ -564,8 +564,8 @@ whole-trip/explorable1.alt:
   text: 请求在到达 worker-2 之前丢失，那里就什么也抓不到；在那之后丢失，就只抓得到请求；回包在 worker-1 丢失，则两个都抓得到。
 whole-trip/explorable1.controls.fault.label:
   source: 5o9gm3
-  linted: gyvjzp
-  text: 丢在
+  linted: rjmqmh
+  text: 丢包位置
 whole-trip/explorable1.controls.fault.options.0.label:
   source: ycu8lo
   linted: cic1la
@@ -576,8 +576,8 @@ whole-trip/explorable1.controls.fault.options.1.label:
   text: eth0 之后
 whole-trip/explorable1.controls.fault.options.2.label:
   source: 01bcr3
-  linted: ojikjs
-  text: 回程上
+  linted: lzasl0
+  text: 回程
 whole-trip/explorable1.pictures.0.aliases.0.label:
   source: 8ta2zd
   linted: gpuc3t
@@ -612,8 +612,8 @@ whole-trip/explorable1.results.1.text:
   text: '**只缺回包**，所以要继续朝 Pod 的方向查。'
 whole-trip/explorable1.results.2.text:
   source: fdnndm
-  linted: hyb13r
-  text: '**两个都有**，所以故障在回程上。'
+  linted: ieas8j
+  text: '**请求和回包都抓到了**，所以故障在回程上。'
 client-address:
   source: 80vgvi
   linted: 0hlzd8
@@ -631,8 +631,8 @@ client-address:
     这就是你自己的地址。只要负载均衡器本身不是代理，控制器就能看到它，并通过这个请求头传下去。
 client-address/explorable1.title:
   source: ghvzad
-  linted: gt2m9a
-  text: Pod 以为是谁在访问？
+  linted: n1pu6a
+  text: 在 Pod 看来，是谁在访问？
 client-address/explorable1.caption:
   source: orcgwd
   linted: iof7zh
@@ -671,12 +671,12 @@ client-address/explorable1.results.1.text:
   text: '**Pod 看到的是你的地址** <<seen>>。连接不出这个节点，所以源地址不用改。'
 client-address/explorable1.results.2.text:
   source: tzpa0w
-  linted: s5kah6
-  text: '**Pod 看到的是 <<seen>>，即它所在的节点**。即使 Pod 就在本节点，源地址也会被替换。'
+  linted: 6xmfzm
+  text: '**Pod 看到的是所在节点的地址 <<seen>>**。即使 Pod 就在本节点，源地址也会被替换。'
 client-address/explorable1.results.3.text:
   source: rdmvuj
-  linted: o8y28r
-  text: '**Pod 看到的是 <<seen>>，即 `worker-2`**。这个节点把源地址换成了自己，好让回包经它返回。'
+  linted: d4c57t
+  text: '**Pod 看到的是 `worker-2` 的地址 <<seen>>**。这个节点把源地址换成了自己的，好让回包经它返回。'
 troubleshooting:
   source: qzu0i1
   linted: frq47g

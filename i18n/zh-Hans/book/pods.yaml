@@ -85,8 +85,8 @@ one-address-means-one-set-of-ports:
     [[2]]
 one-address-means-one-set-of-ports/explorable1.title:
   source: sl68ye
-  linted: zo7kqu
-  text: 一个网络里只有一个 80 端口
+  linted: 5g5p3i
+  text: 共用网络，80 端口就只有一个
 one-address-means-one-set-of-ports/explorable1.caption:
   source: 80fgkr
   linted: ivcwc4
@@ -97,12 +97,12 @@ one-address-means-one-set-of-ports/explorable1.alt:
   text: updater 想用 server 已经占用的 80 端口，结果崩溃了。改用 8080 端口，两个容器都能运行。
 one-address-means-one-set-of-ports/explorable1.controls.second.label:
   source: 74szd1
-  linted: rhoay5
-  text: 它用的端口
+  linted: tlrdso
+  text: updater 的端口
 one-address-means-one-set-of-ports/explorable1.results.0.text:
   source: 6a6prm
-  linted: qte3iu
-  text: '**后来的那个崩溃了**，因为端口属于整个 Pod，而且已被占用。'
+  linted: zz23j7
+  text: '**后打开端口的容器崩溃了**，因为端口属于整个 Pod，而且已被占用。'
 one-address-means-one-set-of-ports/explorable1.results.1.text:
   source: xtyme9
   linted: 063gr3
@@ -184,12 +184,12 @@ what-a-restart-keeps/explorable1.caption:
   text: 注意看 IP 地址、卷里的 `price` 和卷外的 `note`。
 what-a-restart-keeps/explorable1.alt:
   source: 0k6jn6
-  linted: qbo3ax
-  text: 容器重启后，自己的文件丢失，卷和 IP 地址还在。替换后的 Pod 卷是空的，地址也变了。
+  linted: f2d07v
+  text: 容器重启后，自己的文件丢失，卷和 IP 地址还在。Pod 替换后，卷是空的，地址也变了。
 what-a-restart-keeps/explorable1.controls.event.label:
   source: 7je6r2
-  linted: dc76dq
-  text: 事件
+  linted: s6oo7m
+  text: 操作
 what-a-restart-keeps/explorable1.controls.event.options.0.label:
   source: 91rp42
   linted: 39h6b8
@@ -241,8 +241,8 @@ shared-memory/explorable1.controls.together.label:
   text: 同一 Pod
 shared-memory/explorable1.results.0.text:
   source: me78nw
-  linted: yb29bh
-  text: '**这两样是 Pod 自带的**。Pod 的名称就是主机名，`server` 也读到了共享内存。'
+  linted: zj67yx
+  text: '**主机名和共享内存都是 Pod 自带的**。主机名就是 Pod 的名称，`server` 也读到了共享内存里的内容。'
 shared-memory/explorable1.results.1.text:
   source: kvj86s
   linted: 2ylwdc
@@ -352,8 +352,8 @@ one-pod-or-two/explorable1.controls.together.label:
   text: 同一 Pod
 one-pod-or-two/explorable1.results.0.text:
   source: shwtp9
-  linted: hjxy6l
-  text: '**数据库也被替换了**，数据随之丢失。应该给它单独用一个 Pod。'
+  linted: dhjre9
+  text: '**数据库也被替换了**，数据随之丢失。应该把它放进单独的 Pod。'
 one-pod-or-two/explorable1.results.1.text:
   source: akcpqo
   linted: go2vfx
@@ -373,8 +373,8 @@ five-shared-resources/explorable1.title:
   text: 容器能看到对方的哪些内容
 five-shared-resources/explorable1.caption:
   source: bj67bq
-  linted: jruxrh
-  text: 这里，`updater` 访问 `localhost`、发送信号，还写了一个文件。试着让这三样都到达 `server`。
+  linted: o8y9cw
+  text: 这里，`updater` 访问 `localhost`、发送信号，还写了一个文件。试着让 `server` 把请求、信号和文件都收到。
 five-shared-resources/explorable1.alt:
   source: 5smppz
   linted: kdjem7
@@ -432,8 +432,8 @@ init-containers/explorable1.title:
   text: Init 容器让其他容器先等着
 init-containers/explorable1.caption:
   source: llt6in
-  linted: k95gt2
-  text: 先下载。
+  linted: fet9qz
+  text: 先完成下载，再启动其他容器。
 init-containers/explorable1.alt:
   source: jvqmom
   linted: l9eqk7
@@ -467,8 +467,8 @@ before-and-beside-the-application/explorable1.caption:
   text: 现在下载要用到 `proxy`，这个辅助容器永远不会退出。
 before-and-beside-the-application/explorable1.alt:
   source: 0hytcr
-  linted: nan69d
-  text: 代理、下载和服务容器依次启动。如果代理不是边车容器，另外两个会一直等它退出。
+  linted: 5p5kck
+  text: proxy、download 和 server 依次启动。如果 proxy 不是边车容器，另外两个会一直等它退出。
 before-and-beside-the-application/explorable1.controls.sidecar.label:
   source: wi6ywl
   linted: j5d6ce

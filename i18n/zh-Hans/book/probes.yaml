@@ -17,8 +17,8 @@ meta.description:
   text: 还在运行，却已卡死
 (top)/explorable1.caption:
   source: gt1hob
-  linted: dk0hx5
-  text: 时间从左向右推进，每张脸是一个请求。打开探针，对比一下。
+  linted: 1zlh18
+  text: 时间从左向右推进，每个表情代表一个请求。打开探针，对比一下。
 (top)/explorable1.alt:
   source: tdr433
   linted: oq7gn0
@@ -58,24 +58,24 @@ liveness-should-this-container-be-restarted:
     [[4]]
 liveness-should-this-container-be-restarted/explorable1.title:
   source: nuub6w
-  linted: 1b5r5f
-  text: 存活探针数的是连续失败的次数
+  linted: vyp02x
+  text: 存活探针统计连续失败的次数
 liveness-should-this-container-be-restarted/explorable1.caption:
   source: dyni9e
-  linted: c4kfew
-  text: 一颗心表示一次成功的探测。`wiki` 先是顿了一下，后来彻底卡死。
+  linted: oxnv3h
+  text: 每颗心代表一次成功的探测。`wiki` 先是卡顿了一下，后来彻底卡死。
 liveness-should-this-container-be-restarted/explorable1.alt:
   source: tv1bx2
-  linted: blqitb
-  text: 短暂的停顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，容器被杀死，随后恢复服务。阈值为 1 时，那次停顿也会让容器被杀死。
+  linted: rbwv2j
+  text: 短暂的卡顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，容器被杀死，随后恢复服务。阈值为 1 时，那次卡顿也会导致容器被杀死。
 liveness-should-this-container-be-restarted/explorable1.results.0.text:
   source: z03pnk
-  linted: c5wp5c
-  text: '**只是顿了一下，也被杀死了**，因为现在失败一次就够了。'
+  linted: ez5j82
+  text: '**只是卡顿了一下，容器也被杀死了**，因为现在失败一次就够了。'
 liveness-should-this-container-be-restarted/explorable1.results.1.text:
   source: b1u6pk
-  linted: dqgo8b
-  text: '**只有卡死时才被杀死**。停顿之后探测成功了一次，计数就清零了。'
+  linted: bxtuuv
+  text: '**真正卡死了，容器才被杀死**。卡顿之后探测成功了一次，计数就清零了。'
 how-long-detection-takes:
   source: bmhq5z
   linted: 7dck16
@@ -160,8 +160,8 @@ startup-has-it-finished-starting/explorable2.title:
   text: 启动探针让存活探针先等着
 startup-has-it-finished-starting/explorable2.caption:
   source: jc1xzr
-  linted: yiagif
-  text: 启动还是那么慢，但加了每 3 秒一次的启动探针。每个圆圈是一次还没用掉的机会。
+  linted: s04zi4
+  text: 启动还是那么慢，但加了每 3 秒一次的启动探针。每个圆圈代表一次剩余的探测机会。
 startup-has-it-finished-starting/explorable2.alt:
   source: 691v6e
   linted: 75sijj
@@ -180,19 +180,19 @@ startup-has-it-finished-starting/explorable2.controls.attempts.options.1.label:
   text: 90 秒
 startup-has-it-finished-starting/explorable2.results.0.text:
   source: k7jx11
-  linted: okyej5
-  text: '**时限太短**，这回是启动探针让容器被杀死了。'
+  linted: lmheo6
+  text: '**时限太短**，这回是启动探针失败，导致容器被杀死。'
 startup-has-it-finished-starting/explorable2.results.1.text:
   source: gy7u86
   linted: uhw55c
   text: '**<<servesAfter>> 秒后开始提供服务**，存活探针随即接手。剩余的时限不会造成任何延迟。'
 events:
   source: cl4ozu
-  linted: rzzawk
+  linted: 53km5t
   text: |-
     ## 用事件排查 CrashLoopBackOff
 
-    容器反复重启，是自己崩溃了，还是被探针杀死了？我们在 `wiki.yaml` 的副本里故意写错一处：
+    容器反复重启，是自己崩溃了，还是被探针杀死了？我们把 `wiki.yaml` 复制一份，故意写错一处：
 
     [[1]]
 
@@ -336,8 +336,8 @@ what-probes-cannot-repair/explorable1.title:
   text: 共享依赖让所有副本同时失败
 what-probes-cannot-repair/explorable1.caption:
   source: 0sge9j
-  linted: 0axg4z
-  text: 数据库宕机了。其实没有它，两个 Pod 也能提供页面。
+  linted: zlhupb
+  text: 数据库宕机了。其实没有它，两个 Pod 也能正常返回页面。
 what-probes-cannot-repair/explorable1.alt:
   source: po0tkk
   linted: yx4qrg

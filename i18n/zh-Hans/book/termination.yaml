@@ -21,8 +21,8 @@ meta.description:
   text: Service 把请求发给三个 Pod，我们删掉其中一个。
 (top)/explorable1.alt:
   source: 617zyt
-  linted: 9p9c7l
-  text: Service 仍把请求发给已删除的 Pod，这些请求都被弹开了。
+  linted: nikwot
+  text: Service 仍把请求发给已删除的 Pod，这些请求都被挡了回来。
 (top)/explorable1.controls.lag.label:
   source: qf2r04
   linted: ncy7q9
@@ -62,8 +62,8 @@ one-deletion-starts-two-independent-sequences/explorable1.title:
   text: 信号抢先一步
 one-deletion-starts-two-independent-sequences/explorable1.caption:
   source: xpyqds
-  linted: qvmywi
-  text: 放大来看被删除的 Pod，每张脸代表一个在删除之后到达的请求。
+  linted: dq8qk8
+  text: 单看被删除的这个 Pod。每个表情代表一个在删除之后到达的请求。
 one-deletion-starts-two-independent-sequences/explorable1.alt:
   source: 10m0qr
   linted: j1wtyc
@@ -114,8 +114,8 @@ prestop-hook:
     [[3]]
 prestop-hook/explorable1.title:
   source: xvudn6
-  linted: zh54xq
-  text: 有了钩子，流量先走一步
+  linted: z8njpb
+  text: 有了钩子，流量就能先摘除
 prestop-hook/explorable1.caption:
   source: gylk61
   linted: gcv5gm
@@ -281,8 +281,8 @@ rolling-out-without-losing-requests/explorable1.title:
   text: 滚动更新时，Pod 轮流退出
 rolling-out-without-losing-requests/explorable1.caption:
   source: uxjuoa
-  linted: wjz0nq
-  text: 回到全部三个 Pod。每一列是那一刻正在启动或已经就绪的 Pod。
+  linted: ly73pv
+  text: 再来看全部三个 Pod。每一列画的是该时刻正在启动或已经就绪的 Pod。
 rolling-out-without-losing-requests/explorable1.alt:
   source: wa4dc6
   linted: d7nl1b
@@ -297,8 +297,8 @@ rolling-out-without-losing-requests/explorable1.results.1.text:
   text: '**更快了，但同时有 <<mostPods>> 个 Pod**。两个新 Pod 一起启动，占用的资源更多。'
 rolling-out-without-losing-requests/explorable1.results.2.text:
   source: pfcstw
-  linted: sx0wxd
-  text: '**一次换一个**。新 Pod 就绪了，旧 Pod 才退出。两个数调大哪个，都能加快更新。'
+  linted: ub9krv
+  text: '**一次换一个**。新 Pod 就绪了，旧 Pod 才退出。调大任何一个参数，都能加快更新。'
 kept-connections:
   source: 7nyu6a
   linted: 75v1m5
@@ -320,8 +320,8 @@ kept-connections/explorable1.title:
   text: 休眠再久，连接也还在
 kept-connections/explorable1.caption:
   source: ys9fua
-  linted: f7lwoo
-  text: 休眠已经远远长于 kube-proxy 的滞后，但这些客户端一直不断开连接。
+  linted: vzm013
+  text: 休眠时间已经远超 kube-proxy 的滞后时间，但这些客户端一直不断开连接。
 kept-connections/explorable1.alt:
   source: tl4pga
   linted: byzw17

@@ -80,8 +80,8 @@ cidr.nodes:
   text: 节点网络
 outcome.class:
   source: ulbt15
-  linted: tv9ley
-  text: '{letter} 类：网络位 {bits} 位'
+  linted: jmbwh6
+  text: '{letter} 类：{bits} 个网络位'
 outcome.addresses:
   source: hwoirk
   linted: 5dyu0z

@@ -8,8 +8,8 @@ votes:
   text: 选票
 votesFor:
   source: 9qfxyy
-  linted: 1vtwgy
-  text: '{name} 的选票'
+  linted: z4lsr1
+  text: '{name} 的得票'
 quorum:
   source: fddlu7
   linted: eeaovc
@@ -136,8 +136,8 @@ currentRead:
   text: 读到：{value}
 unknownQuorum:
   source: qrip83
-  linted: 5h1o0i
-  text: 多数派：？
+  linted: a36io1
+  text: 法定人数：？
 goal:
   source: 24f8a2
   linted: 2fohlt

@@ -120,12 +120,12 @@ controlPlane:
   text: 控制平面
 checked:
   source: zmr3d6
-  linted: l528qv
-  text: 已检查
+  linted: lny8ow
+  text: 已校验
 stored:
   source: mpwxli
-  linted: uyk9uj
-  text: 已存储
+  linted: 85hnfn
+  text: 已保存
 createdSet:
   source: gcc0pw
   linted: 1or13s
@@ -144,8 +144,8 @@ started:
   text: 已启动
 listed:
   source: a002uh
-  linted: jqckv3
-  text: 已登记其 IP
+  linted: ts6qpb
+  text: 已登记 IP
 routed:
   source: o2t06t
   linted: 8r9hz6

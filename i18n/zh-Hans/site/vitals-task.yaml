@@ -16,12 +16,12 @@ survive:
   text: 目标：不杀容器
 by:
   source: lb575t
-  linted: xfbjl9
-  text: '{to} 秒前'
+  linted: 7y9fsb
+  text: ≤ {to} 秒
 before:
   source: j2qdrc
-  linted: hqb3kr
-  text: '{to} 秒前'
+  linted: jba55n
+  text: 前 {to} 秒
 from:
   source: xdnmt0
   linted: 0k9b59
