@@ -22,7 +22,7 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
-import { gradesKnownAnswers, playsEachLab } from "../../src/tools/testing/tiers.ts";
+import { gradesKnownAnswers, gradesOnApi, playsLab } from "../../src/tools/testing/tiers.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
@@ -92,7 +92,10 @@ export function testLab(id: string) {
         expect(verdictsOn(others(), grader), advice).toEqual(recorded);
       });
     }
-    if (playsEachLab()) {
+    if (gradesOnApi() && simulatedOnlyReason(lab) === undefined)
+      test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
+        expectRulesOnApi(grader, cases));
+    if (playsLab(lab)) {
       if (lab.predictions.length > 0)
         test("a wrong prediction replays the run that produced the truth", async () =>
           (await replays()).expectPredictionReplays(grader));
@@ -130,9 +133,6 @@ export function testLab(id: string) {
           );
           for (const answer of [...first.slice(1), ...wrong]) expectOneJudge(grader, answer);
         });
-      if (simulatedOnlyReason(lab) === undefined)
-        test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
-          expectRulesOnApi(grader, cases));
       if (isLesson(lab)) {
         test("acting alone leads from a wrong answer to the reference's score", async () =>
           (await import("./walk-lab.ts")).expectWalk(id, cases));

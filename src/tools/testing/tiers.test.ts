@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { parseOptions } from "./options.ts";
 import { findFiles, isCheckout, listFiles, ROOT } from "./repository.ts";
-import { listTestFiles, NEED_UNIX_SHELL, PATHS, tierOf } from "./tiers.ts";
+import { listTestFiles, NEED_UNIX_SHELL, PATHS, PLAYED_LABS, tierOf } from "./tiers.ts";
 
 function filesOf(line: string): readonly string[] {
   const { tier, shard } = parseOptions(line.split(" ").filter(Boolean));
@@ -46,7 +46,7 @@ test("CI opens the stored data of every release in a browser", () => {
 });
 
 test("the lists name no path that is gone", () => {
-  const named = [...PATHS.map(([glob]) => glob), ...NEED_UNIX_SHELL];
+  const named = [...PATHS.map(([glob]) => glob), ...NEED_UNIX_SHELL, ...PLAYED_LABS.map((id) => `labs/chapters/${id}/lab.yaml`)];
   expect(named.filter((glob) => findFiles([glob]).length === 0)).toEqual([]);
 });
 

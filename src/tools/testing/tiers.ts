@@ -68,12 +68,29 @@ export function gradesKnownAnswers(): boolean {
   return currentTier() !== "main";
 }
 
-/** Only the last tier also plays each lab as the page does, with its pictures and replays. */
-export function playsEachLab(): boolean {
-  return currentTier() === "all";
+/** The last tier also grades the recorded answers through the API alone, as on a real cluster. */
+export function gradesOnApi(): boolean {
+  return (currentTier() ?? "all") === "all";
+}
+
+/** They stand for the labs outside the series: commands, files, predictions, experiments, questions, a repair and a stage. */
+export const PLAYED_LABS: readonly string[] = [
+  "first-steps/run-a-pod",
+  "first-steps/fix-two-pods",
+  "probes/slow-starter",
+  "controllers-tour/relabel-a-pod",
+  "glossary/grand-trace",
+  "maintenance/stuck-drain",
+  "project/open",
+];
+
+/** Whether to play a lab as the page does, with its pictures and replays. The last tier plays the levels and a sample. */
+export function playsLab(lab: { readonly id: string; readonly level?: unknown }): boolean {
+  const tier = currentTier();
+  return tier === undefined || (tier === "all" && (lab.level !== undefined || PLAYED_LABS.includes(lab.id)));
 }
 
 /** A run of chosen paths has no tier, and does everything. */
-function currentTier(): string {
-  return process.env["TEST_TIER"] ?? "all";
+function currentTier(): string | undefined {
+  return process.env["TEST_TIER"];
 }
