@@ -1,6 +1,7 @@
 // A chapter teaches what its levels demand, but does not solve them. Only the first two may be won by copying.
-import { grade, type Lab, labOf, prepare } from "@workbook/labs";
+import { type Lab, labOf, prepare, type Submission } from "@workbook/labs";
 import { expect, test } from "vitest";
+import { hasFailed, trialReport } from "../../labs/verify/trial-grader.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { levelTagsIn } from "../../src/lab-files/page-tags.ts";
 import { top } from "../structure/tree.ts";
@@ -16,9 +17,9 @@ const cases = readPages(top).flatMap((page) => {
 
 function findWinners(lab: Lab, snippets: readonly string[]): readonly string[] {
   const prepared = prepare(lab);
-  const wins = (snippet: string): boolean =>
-    listPastes(lab, snippet).some((submission) => grade(lab, submission, { prepared }).passed);
-  return [...new Set(snippets)].filter(wins);
+  const options = { prepared, schedules: lab.play.schedules, isEnough: hasFailed };
+  const passes = (submission: Submission): boolean => trialReport(lab, submission, options).passed;
+  return [...new Set(snippets)].filter((snippet) => listPastes(lab, snippet).some(passes));
 }
 
 test.for(cases)("%s is won by no block of its chapter and no example", ([, lab, snippets]) => {
