@@ -35,6 +35,7 @@ jobs:
         command:
           - node test/templating/run.ts incidents --cause all --quiet
           - node test/templating/run.ts exams
+          - npm test -- labs/chapters
           - BASE_URL=/kubernetes/ npm run test:hosting
           - node src/tools/testing/git-install.mjs --npm 11
           - WORKBOOK_SITE=none node src/tools/testing/git-install.mjs --npm 12 --global

@@ -51,7 +51,7 @@ test("an unknown language is refused, in the language that applies without it", 
 /** JSON without its sentences. */
 function withoutText(json: string): unknown {
   const text =
-    "title message expected observed answered story warnings task explanation competency durationMs startedAt";
+    "title part message expected observed answered story warnings task explanation competency durationMs startedAt";
   return JSON.parse(json, (key, value) => (text.split(" ").includes(key) ? undefined : value));
 }
 

@@ -135,9 +135,9 @@ describe("grade", () => {
     mkdirSync(join(home, "class"), { recursive: true });
     await folder("class/ann/one", {}, "first-steps/run-a-pod");
     await folder("class/bob/two", {}, "probes/four-mechanisms");
-    const all = await workbook("grade", "class", "--reporter", "json");
+    const all = await workbook("grade", "class", ...QUICK, "--reporter", "json");
     expect((JSON.parse(all.out) as { labs: unknown[] }).labs).toHaveLength(2);
-    const one = await workbook("grade", "class", "--lab", "probes/four-mechanisms", "--reporter", "json");
+    const one = await workbook("grade", "class", "--lab", "probes/four-mechanisms", ...QUICK, "--reporter", "json");
     expect((JSON.parse(one.out) as { labs: { id: string }[] }).labs.map((lab) => lab.id)).toEqual([
       "probes/four-mechanisms",
     ]);

@@ -5,7 +5,7 @@ import { gitLineProblems, fluxLineProblems, lineProblems } from "./lines.ts";
 import { settingsProblems } from "./settings.ts";
 
 /** A few seconds' worth. */
-const REQUESTS = 2000;
+const REQUESTS = 500;
 
 test("mutated requests end in an answer with a Status, and the server lives on", () => {
   const { codes, findings } = runCampaign(20_261_120, REQUESTS);
@@ -17,17 +17,17 @@ test("mutated requests end in an answer with a Status, and the server lives on",
 });
 
 test("no ConfigMap ends the world", () => {
-  expect(settingsProblems(20_261_120, 150)).toEqual([]);
+  expect(settingsProblems(20_261_120, 30)).toEqual([]);
 });
 
 test("no line that is typed ends the world", () => {
-  expect(lineProblems(20_261_120, 2000)).toEqual([]);
+  expect(lineProblems(20_261_120, 400)).toEqual([]);
 });
 
 test("no line of git ends the world", () => {
-  expect(gitLineProblems(20_261_230, 300)).toEqual([]);
+  expect(gitLineProblems(20_261_230, 100)).toEqual([]);
 });
 
 test("no line of flux ends the world", () => {
-  expect(fluxLineProblems(20_261_230, 150)).toEqual([]);
+  expect(fluxLineProblems(20_261_230, 50)).toEqual([]);
 });

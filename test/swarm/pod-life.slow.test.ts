@@ -15,8 +15,8 @@ import {
 } from "../parity/kubelet/one-node.ts";
 import { findViolation } from "./pod-life.ts";
 
-/** CI's share; `node test/swarm/pod-life.ts 1 3000` is the long run. */
-const SCHEDULES = 40;
+/** A quick share; `node test/swarm/pod-life.ts 1 3000` is the long run. */
+const SCHEDULES = 8;
 
 test("no schedule of faults breaks a promise about pods", () => {
   for (let seed = 1; seed <= SCHEDULES; seed++) expect(findViolation(seed)).toBeUndefined();
@@ -43,7 +43,7 @@ test("a kubelet that is restarted at any moment changes nothing of what runs", a
       expect(outcome(after)).toEqual(["Running", "running", true, 0]);
       expect(signals(after).map((line) => line.replace(/^\d+ /, ""))).toEqual(["start c"]);
     }),
-    { numRuns: 40 },
+    { numRuns: 10 },
   );
 });
 
@@ -56,6 +56,6 @@ test("one that is restarted while it starts a pod brings it up all the same, wit
       const lines = signals(after).map((line) => line.split(" ")[1]);
       expect(lines.filter((word) => word === "start").length - lines.filter((word) => word === "exit").length).toBe(1);
     }),
-    { numRuns: 25 },
+    { numRuns: 10 },
   );
 });

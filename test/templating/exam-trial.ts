@@ -33,12 +33,16 @@ export interface TaskTrial {
   readonly start?: World;
 }
 
-/** Tries the untouched task and the solution, and with `isThorough` the other answers too. */
-export function tryTask(task: Task, isThorough: boolean): TaskTrial {
-  const { template, source, covers, chapter } = task;
-  const generated = template === undefined ? task : { ...task, source: { ...source, cases: casesOf(template) } };
-  const mistakes = [
-    ...validateGeneratedLab(generated),
+function withCases(task: Task): Task {
+  const { template, source } = task;
+  return template === undefined ? task : { ...task, source: { ...source, cases: casesOf(template) } };
+}
+
+/** What is wrong with a task's template, as far as that shows without a simulation. */
+export function mistakesIn(task: Task): readonly string[] {
+  const { template, covers, chapter } = task;
+  return [
+    ...validateGeneratedLab(withCases(task)),
     ...(/<<[a-z][\w.-]*>>/.exec(task.explanation) ?? []).map((name) => `the explanation has the unknown ${name}`),
     ...(chapterOf(chapter) === undefined ? [`there is no chapter ${chapter}`] : []),
     ...(Object.keys(covers).length === 0 ? ["it covers no exam"] : []),
@@ -46,6 +50,12 @@ export function tryTask(task: Task, isThorough: boolean): TaskTrial {
       .filter((entry) => !COMPETENCIES.has(entry.join(" ")))
       .map((entry) => `docs/exam.json has no ${entry.join(" ")}`),
   ];
+}
+
+/** Tries the untouched task and the solution, and with `isThorough` the other answers too. */
+export function tryTask(task: Task, isThorough: boolean): TaskTrial {
+  const generated = withCases(task);
+  const mistakes = mistakesIn(task);
   if (mistakes.length > 0) return { problems: mistakes, tried: [] };
   const prepared = prepare(task.lab);
   const tried = attemptsOf(generated)
@@ -59,7 +69,7 @@ export function tryTask(task: Task, isThorough: boolean): TaskTrial {
     return passed ? [`the untouched task earns the points of ${id}`] : [`the untouched task breaks the guard ${id}`];
   });
   const wrongVerdicts = tried.filter(({ isRight }) => !isRight).map(({ name, complaint }) => `${name} ${complaint}`);
-  const failed = template === undefined ? [] : failedSetUp(prepared.start);
+  const failed = task.template === undefined ? [] : failedSetUp(prepared.start);
   return { problems: [...failed, ...untouched, ...wrongVerdicts], tried, start: prepared.start };
 }
 

@@ -3,6 +3,8 @@ import { exec, inject, notSimulatedSince, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
 import { assemble, type Generated, validateGeneratedLab } from "../../labs/templating/assemble.ts";
+import { type NumberedFile, numberedFiles } from "../../labs/templating/data-files.ts";
+import { readCause } from "../../labs/kinds/incidents/catalog.ts";
 import { generate } from "../../labs/catalog/generate.ts";
 import { type TrialSubmission, attemptsOf, type AttemptResult, gradeAttempt } from "../../labs/templating/trial.ts";
 import { runSetUpLine } from "../../labs/grading/set-up-line.ts";
@@ -68,7 +70,7 @@ export function tryIncident(
   isWanted: (attempt: TrialSubmission) => boolean,
   graded: Generated = incident,
 ): IncidentTrial {
-  const mistakes = [...validateGeneratedLab(incident), ...mistakesInCauses(incident)];
+  const mistakes = mistakesIn(incident);
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
   const { start, problems } = setUp(incident);
   const postmortem = postmortemOf(incident, start, start);
@@ -96,6 +98,18 @@ export function tryIncident(
       ...wrongVerdicts,
     ],
   };
+}
+
+/** What is wrong with an incident's files, as far as that shows without a simulation. */
+export function mistakesIn(incident: Incident): readonly string[] {
+  return [...validateGeneratedLab(incident), ...mistakesInCauses(incident)];
+}
+
+/** The tests try the first cause of each symptom in a generation, and `run.ts` tries them all. */
+export function sampleCauses(generation: number | undefined): readonly NumberedFile[] {
+  const files = dataFiles("incidents");
+  const causes = numberedFiles(files, "causes").filter((file) => readCause(files, file).since === generation);
+  return [...Map.groupBy(causes, (file) => readCause(files, file).symptom).values()].flatMap((all) => all.slice(0, 1));
 }
 
 const CHAPTERS = chapterIds();

@@ -1,5 +1,5 @@
 // The causes that the second generation added. They share three installations and have no routine changes, which keeps
-// them cheap. `node test/templating/run.ts` tries their other repairs, their wrong fixes and the check `lasting`.
+// them cheap. `node test/templating/run.ts` tries every cause, their other repairs, their wrong fixes and the check `lasting`.
 import { exec, viewFacts, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { readCause } from "../../labs/kinds/incidents/catalog.ts";
@@ -10,7 +10,7 @@ import { waitForRecovery } from "../../labs/kinds/incidents/service.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
-import { incidentNamed, type IncidentTrial, tryIncident, withoutRestart } from "./incident-trial.ts";
+import { incidentNamed, type IncidentTrial, sampleCauses, tryIncident, withoutRestart } from "./incident-trial.ts";
 
 const files = dataFiles("incidents");
 const causes = numberedFiles(files, "causes").filter((file) => readCause(files, file).since === 2);
@@ -32,11 +32,14 @@ function trialOf(cause: number): IncidentTrial & { readonly incident: Incident }
   return trial;
 }
 
-test.each(causes)("$name has its symptom and alert, shows its evidence, and passes with its solution", ({ number }) => {
-  const { problems, tried } = trialOf(number);
-  expect(problems).toEqual([]);
-  expect(tried.map(({ report }) => report.passed)).toEqual([true]);
-});
+test.each(sampleCauses(2))(
+  "$name has its symptom and alert, shows its evidence, and passes with its solution",
+  ({ number }) => {
+    const { problems, tried } = trialOf(number);
+    expect(problems).toEqual([]);
+    expect(tried.map(({ report }) => report.passed)).toEqual([true]);
+  },
+);
 
 test.each([
   [63, "on-path"],

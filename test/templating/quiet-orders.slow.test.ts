@@ -78,9 +78,9 @@ test.each([
   expect(incident.lab.liveMap?.(start, world).wires).toEqual({ [part]: "broken" });
 });
 
-test.each([81, 100])("in cause %i, orders arrive at the ticket's rate throughout the dashboard's range", (cause) => {
+test("orders arrive at the ticket's rate throughout the dashboard's range", () => {
   const perMinute = "(sum(rate(shop_orders_total[2m])) * 60)[15m:30s]";
-  const run = open(cause, 30);
+  const run = open(100, 30);
   expect(valueIn(run(query(`min_over_time(${perMinute})`)))).toBeGreaterThan(4);
   expect(valueIn(run(query(`max_over_time(${perMinute})`)))).toBeLessThan(7.5);
 });

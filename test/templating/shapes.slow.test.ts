@@ -1,22 +1,18 @@
 // The shapes that the third generation added. Their causes share one installation for each shape and have no routine
-// changes, which keeps them cheap. `node test/templating/run.ts` tries their other repairs, their wrong fixes and the check `lasting`.
+// changes, which keeps them cheap. `node test/templating/run.ts` tries every cause, their other repairs, their wrong fixes and the check `lasting`.
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { metricsView } from "../../engine/cluster/views/metrics-view.ts";
-import { readCause } from "../../labs/kinds/incidents/catalog.ts";
 import type { Incident } from "../../labs/kinds/incidents/incident.ts";
 import { measureOf } from "../../labs/kinds/incidents/measures/register.ts";
 import { drawIncident } from "../../labs/kinds/incidents/plan.ts";
 import { postmortemOf } from "../../labs/kinds/incidents/postmortem.ts";
 import { judgedReport } from "../../labs/kinds/incidents/postmortem/report-remarks.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
-import { numberedFiles } from "../../labs/templating/data-files.ts";
 import { quickReport } from "../../labs/templating/trial.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
-import { incidentNamed, type IncidentTrial, tryIncident, withoutRestart } from "./incident-trial.ts";
+import { incidentNamed, type IncidentTrial, sampleCauses, tryIncident, withoutRestart } from "./incident-trial.ts";
 
-const files = dataFiles("incidents");
-const causes = numberedFiles(files, "causes").filter((file) => readCause(files, file).since === 3);
 const trials = new Map<number, IncidentTrial & { readonly incident: Incident }>();
 
 function trialOf(cause: number): IncidentTrial & { readonly incident: Incident } {
@@ -39,11 +35,14 @@ function examine(cause: number, ...lines: readonly string[]) {
   return measureOf(incident.application).examine({ ...incident, start }, after(cause, ...lines));
 }
 
-test.each(causes)("$name has its symptom and alert, shows its evidence, and passes with its solution", ({ number }) => {
-  const { problems, tried } = trialOf(number);
-  expect(problems).toEqual([]);
-  expect(tried.map(({ report }) => report.passed)).toEqual([true]);
-});
+test.each(sampleCauses(3))(
+  "$name has its symptom and alert, shows its evidence, and passes with its solution",
+  ({ number }) => {
+    const { problems, tried } = trialOf(number);
+    expect(problems).toEqual([]);
+    expect(tried.map(({ report }) => report.passed)).toEqual([true]);
+  },
+);
 
 test("one worker empties the queue of a quiet shop, but does not pass", () => {
   expect(JSON.stringify(examine(82).problem)).toContain("receipt-late");

@@ -1,6 +1,6 @@
 import { exec } from "@workbook/engine";
 import { expect, test } from "vitest";
-import { materials, taskOfTemplate, templates, tryTask } from "../../../test/templating/exam-trial.ts";
+import { materials, mistakesIn, taskOfTemplate, templates, tryTask } from "../../../test/templating/exam-trial.ts";
 import type { Report } from "../../model/report.ts";
 import { assignedPaper, assignedPaperId } from "./assigned.ts";
 import { route } from "./base.ts";
@@ -9,7 +9,22 @@ import { openPaper, type Paper, sheetOf } from "./paper.ts";
 import { paperResult } from "./result.ts";
 import { readTemplate } from "./template.ts";
 
-test.each(templates)("template $number, $name, earns nothing untouched and everything solved", (file) => {
+test("no template has a mistake", () => {
+  expect(templates.flatMap((file) => mistakesIn(taskOfTemplate(file, 1)))).toEqual([]);
+});
+
+/** The first template of each domain of each exam. `node test/templating/run.ts exams` tries them all. */
+const sample = new Set(
+  materials.exams.flatMap(({ id: exam, domains }) =>
+    domains.map(({ id }) =>
+      templates.find((file) =>
+        readTemplate(materials.source("exams"), file).covers[exam.toLowerCase()]?.startsWith(`${id}/`),
+      )!,
+    ),
+  ),
+);
+
+test.each([...sample])("template $number, $name, earns nothing untouched and everything solved", (file) => {
   expect(tryTask(taskOfTemplate(file, 1), false).problems).toEqual([]);
 });
 

@@ -34,32 +34,37 @@ beforeEach(async () => {
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
-describe.skipIf(!hasTerminals).each(Object.entries(RUNAWAYS))("a runaway by %s", (limit, line) => {
-  beforeEach(() => writeFileSync(script(), `${line}\n`));
-
-  test.each([
-    ["list .", 0, /✗ \d .*follow-a-deployment\) +stopped/],
-    [`next ${LEVEL}`, 0, /\? ReplicaSet/],
-    [`hint .`, 0, /Hint 1 of/],
-    [`shell ${LEVEL}`, 3, /workbook: /],
-  ])("is stopped and named by `%s`, and is not simulated again", async (words, code, expected) => {
-    const first = await openTerminal(home, words).after("", ENDED);
-    const second = await openTerminal(home, words).after("", ENDED);
-    for (const printed of [first, second]) {
-      expect(withoutBreaks(printed)).toMatch(stopBy(limit));
-      expect(printed).toMatch(expected);
-      expect(printed).toContain(`code ${code}`);
-    }
-    // The verdict is read, so whatever is written into it comes back.
-    const verdicts = join(home, ".workbook/verdicts");
-    const [name = ""] = readdirSync(verdicts);
-    writeFileSync(join(verdicts, name), "CpuSecondsMax 777");
-    expect(withoutBreaks(await openTerminal(home, words).after("", ENDED))).toContain("777 s");
-  });
+describe.skipIf(!hasTerminals)("a runaway", () => {
+  // The limit of time takes seconds to reach, and every command meets both limits in the same place.
+  test.for([
+    ["time", "list .", 0, /✗ \d .*follow-a-deployment\) +stopped/],
+    ["memory", `next ${LEVEL}`, 0, /\? ReplicaSet/],
+    ["memory", `hint .`, 0, /Hint 1 of/],
+    ["memory", `shell ${LEVEL}`, 3, /workbook: /],
+  ] as const)(
+    "by %s is stopped and named by `%s`, and is not simulated again",
+    async ([limit, words, code, expected]) => {
+      writeFileSync(script(), `${RUNAWAYS[limit]}\n`);
+      const first = await openTerminal(home, words).after("", ENDED);
+      const second = await openTerminal(home, words).after("", ENDED);
+      for (const printed of [first, second]) {
+        expect(withoutBreaks(printed)).toMatch(stopBy(limit));
+        expect(printed).toMatch(expected);
+        expect(printed).toContain(`code ${code}`);
+      }
+      // The verdict is read, so whatever is written into it comes back.
+      const verdicts = join(home, ".workbook/verdicts");
+      const [name = ""] = readdirSync(verdicts);
+      writeFileSync(join(verdicts, name), "CpuSecondsMax 777");
+      expect(withoutBreaks(await openTerminal(home, words).after("", ENDED))).toContain("777 s");
+    },
+  );
 
   test("is stopped by `play`, which goes on to other levels and back to a repaired one", async () => {
+    const line = RUNAWAYS.memory;
+    writeFileSync(script(), `${line}\n`);
     const session = openTerminal(home, `play ${LEVEL}`);
-    expect(withoutBreaks(await session.after("", /was\s+stopped[^]*c:check/))).toMatch(stopBy(limit));
+    expect(withoutBreaks(await session.after("", /was\s+stopped[^]*c:check/))).toMatch(stopBy("memory"));
     await session.after(() => writeFileSync(script(), "kubectl get pods\n"), /○ ReplicaSet[^]*h:hint/);
     await session.after(() => writeFileSync(script(), `${line}\n`), /was\s+stopped[^]*c:check/);
     const next = await session.after("n", new RegExp(`${KEYS.source}|${PROMPT.source}`));
@@ -71,7 +76,7 @@ describe.skipIf(!hasTerminals).each(Object.entries(RUNAWAYS))("a runaway by %s",
 });
 
 describe.skipIf(!hasTerminals)("while a runaway is simulated", () => {
-  const commands = ["list .", `next ${LEVEL}`, "hint .", `shell ${LEVEL}`, `play ${LEVEL}`];
+  const commands = ["list .", `shell ${LEVEL}`, `play ${LEVEL}`];
 
   test.each(commands)("q and Ctrl+C end `%s`", async (words) => {
     writeFileSync(script(), `${RUNAWAYS.time}\n`);

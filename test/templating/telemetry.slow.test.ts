@@ -1,3 +1,0 @@
-import { testCauses } from "./test-causes.ts";
-
-testCauses(4);
