@@ -38,8 +38,9 @@ export class RefusedFiles extends Error {
   }
 }
 
-/** Version control, dependencies, what operating systems leave behind, and the credentials of real clusters. */
-const IGNORED = /^(?:\.git|\.hg|\.svn|node_modules|__MACOSX|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.kube)$/i;
+/** Version control, dependencies, what operating systems and our commands leave behind, and the credentials of real clusters. */
+const IGNORED =
+  /^(?:\.git|\.hg|\.svn|node_modules|__MACOSX|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.kube|\.workbook)$/i;
 
 /** Counts the entries of an import before they are read, and throws `RefusedFiles` at the first one beyond a limit. */
 export interface Intake {
