@@ -8,10 +8,10 @@ fix-two-pods/task:
 
     用 `kubectl get`、`describe` 和 `logs` 查明问题，然后改正文件。点击“**提交配置**”会重建这两个 Pod。等它们稳定在 `Running` 状态，就完成了。
 fix-two-pods/steps.frontend:
-  source: l3xvyw
-  linted: 8k2vdy
+  source: 29obua
+  linted: xipijk
   text: |-
-    `frontend` 应与 `reports` 运行同样的 Web 服务器，后者是个健康的 Pod，用下面的命令就能看到。查明前者为什么起不来，改正文件，再点击“**提交配置**”重建其中的 Pod。
+    `frontend` 应与 `reports` 运行同样的 Web 服务器，后者是集群中一个健康的 Pod。找出故障，改正文件，再点击“**提交配置**”重建其中的 Pod。
 
     `kubectl get pods`
 fix-two-pods/steps.database:

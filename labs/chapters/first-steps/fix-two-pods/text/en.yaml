@@ -3,7 +3,7 @@ terms:
   - { term: container, chinese: 容器 }
 steps:
   frontend: |-
-    `frontend` should run the same web server as `reports`, a healthy Pod that the command below lists. Find out what stops it, correct the file and press **Apply**, which recreates its Pods.
+    `frontend` should run the same web server as `reports`, a healthy Pod in the cluster. Find the fault, fix the file and press **Apply**, which recreates its Pods.
 
     `kubectl get pods`
   database: |-
