@@ -93,6 +93,11 @@ async function inspectFigures(page: Page, language: string, { id, path }: (typeo
   await hydrateAll(page);
   await revealCauses(page);
   await expect(page.locator(".lab-open:disabled, .quiz-served")).toHaveCount(0);
+  // A large explorable keeps the server's width until the reader reaches it.
+  for (const figure of await page.locator("article [data-explorable]:not([data-inline]):visible").all()) {
+    await figure.evaluate((element) => element.scrollIntoView({ behavior: "instant", block: "center" }));
+    await expect(figure.locator(".explore")).toHaveAttribute("data-status", "ready");
+  }
   for (const size of [WIDE, PHONE]) {
     await page.setViewportSize(size);
     await inspect(page, id, () => geometryProblems(page.locator("article figure")));

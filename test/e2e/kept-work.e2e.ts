@@ -160,8 +160,8 @@ test("a round's summary has the points that were missed", async ({ page }) => {
   await page.goto("/review/?interview=subjects");
   const card = page.locator(".flashcard");
   const missed = new Set<string>();
-  // The first of nine cards is missed, and missed again when it returns.
-  for (const isMissed of [true, ...Array(8).fill(false), true]) {
+  // The first of ten cards is missed, and missed again when it returns.
+  for (const isMissed of [true, ...Array(9).fill(false), true]) {
     await card.getByRole("button", { name: "Show the answer" }).click();
     await expect(card.locator("input:checked")).toHaveCount(0);
     const points = await card.locator("label").all();

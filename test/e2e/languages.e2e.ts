@@ -96,7 +96,7 @@ test("a missing Chinese page says so in Chinese", async ({ context }) => {
   // Without the fixture's page, which fails on the status.
   const page = await context.newPage();
   await page.goto(`${CHINESE}/no-such-page/`, { waitUntil: "commit" });
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("找不到页面");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("这个页面不存在");
 });
 
 test.describe("offline", () => {

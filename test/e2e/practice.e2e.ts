@@ -100,7 +100,7 @@ test("an outage's page leads on to the next chapter and back to the list", async
   );
   await page.goto(`/outages/sign-in/?lab=${lab.id}`);
   await page.locator("[data-bench]").getByRole("link", { name: "Next chapter" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("Disaster recovery across sites");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("Ship through Git");
   await page.goto("/outages/sign-in/");
   await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
   await page.getByRole("link", { name: /^Back to the list/ }).click();

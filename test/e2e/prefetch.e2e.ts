@@ -1,5 +1,6 @@
 // What a page prepares while the reader reads.
 import { expect, labOf, PREFETCH, screenOf, startLab, test, type } from "./support/page.ts";
+import { scriptsWith } from "./support/scripts.ts";
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
@@ -23,9 +24,16 @@ test(
     await expect(box.getByRole("button", { name: "Start the lab" })).toBeEnabled();
     await page.waitForLoadState("networkidle");
     const fetched = requested.splice(0);
+    // An open lab fetches the code for its download. That never arrives here, so the output cannot need it.
+    const archive = ["combinedArchive:", "invalid zip data"].flatMap(scriptsWith);
+    const isArchive = (url: string): boolean => archive.some((name) => url.endsWith(name));
+    await page.route(
+      ({ href }) => isArchive(href),
+      () => undefined,
+    );
     const lab = await startLab(box);
     await type(lab, "kubectl get pods");
     await expect(screenOf(lab)).toContainText("RESTARTS");
-    expect(requested.filter((url) => !fetched.includes(url))).toEqual([]);
+    expect(requested.filter((url) => !fetched.includes(url) && !isArchive(url))).toEqual([]);
   },
 );
