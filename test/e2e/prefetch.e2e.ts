@@ -26,7 +26,7 @@ test(
     const fetched = requested.splice(0);
     // An open lab fetches the code for its download. That never arrives here, so the output cannot need it.
     const archive = ["combinedArchive:", "invalid zip data"].flatMap(scriptsWith);
-    const isArchive = (url: string): boolean => archive.some((name) => url.endsWith(name));
+    const isArchive = (url: string): boolean => !fetched.includes(url) && archive.some((name) => url.endsWith(name));
     await page.route(
       ({ href }) => isArchive(href),
       () => undefined,

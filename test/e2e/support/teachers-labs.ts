@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { freePort } from "../serve.ts";
 import { test } from "./page.ts";
 
@@ -13,7 +14,12 @@ export function testWithLabs(directory: string): typeof test {
     baseURL: async ({}, use) => {
       const port = await freePort();
       const server = spawn(process.execPath, [WORKBOOK, "read", `--port=${port}`, "--labs", directory]);
-      await once(server.stdout, "data");
+      const complaint = text(server.stderr);
+      const hasStarted = await Promise.race([
+        once(server.stdout, "data").then(() => true),
+        complaint.then(() => false),
+      ]);
+      if (!hasStarted) throw new Error(`workbook read did not start: ${await complaint}`);
       await use(`http://localhost:${port}`);
       server.kill();
     },
