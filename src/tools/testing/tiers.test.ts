@@ -46,7 +46,11 @@ test("CI opens the stored data of every release in a browser", () => {
 });
 
 test("the lists name no path that is gone", () => {
-  const named = [...PATHS.map(([glob]) => glob), ...NEED_UNIX_SHELL, ...PLAYED_LABS.map((id) => `labs/chapters/${id}/lab.yaml`)];
+  const named = [
+    ...PATHS.map(([glob]) => glob),
+    ...NEED_UNIX_SHELL,
+    ...PLAYED_LABS.map((id) => `labs/chapters/${id}/lab.yaml`),
+  ];
   expect(named.filter((glob) => findFiles([glob]).length === 0)).toEqual([]);
 });
 
