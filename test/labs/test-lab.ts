@@ -92,9 +92,7 @@ export function testLab(id: string) {
         expect(verdictsOn(others(), grader), advice).toEqual(recorded);
       });
     }
-    if (gradesOnApi() && simulatedOnlyReason(lab) === undefined)
-      test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
-        expectRulesOnApi(grader, cases));
+    testOnApi(() => grader, lab, cases);
     if (playsLab(lab)) {
       if (lab.predictions.length > 0)
         test("a wrong prediction replays the run that produced the truth", async () =>
@@ -152,6 +150,11 @@ export function testLab(id: string) {
 /** Answers that differ only in their predictions have the same runs. */
 function distinctWork(answers: readonly KnownAnswer[]) {
   return new Map(answers.map((one) => [JSON.stringify([one.submission.files, one.submission.commands]), one])).values();
+}
+
+function testOnApi(grader: () => TrialGrader, lab: Lab, cases: Cases) {
+  if (!gradesOnApi() || simulatedOnlyReason(lab) !== undefined) return;
+  test("a real cluster accepts the right answers, and refuses the wrong ones", () => expectRulesOnApi(grader(), cases));
 }
 
 function testRightCommands(lab: Lab) {
