@@ -1,5 +1,6 @@
 // When a chapter's figures load and run, and what they show until then.
 import type { Locator, Page } from "@playwright/test";
+import { languages } from "../../src/translations/languages.ts";
 import { SUBJECTS } from "../../src/ui/contents/subjects.ts";
 import { chapter, closeLab, expect, test, waitForLab } from "./support/page.ts";
 
@@ -22,6 +23,18 @@ async function reach(figure: Locator): Promise<void> {
   await scrollTo(figure);
   await expect(figure.locator("[data-in-view]")).toBeVisible();
 }
+
+for (const base of ["", ...languages().map((language) => `/${language}`)])
+  test(`each subject's opening figure fits the first screen at ${base}/ @ci`, async ({ page }) => {
+    // The served figure has its final size.
+    await page.route(/\.js$/, (route) => route.fulfill({ body: "" }));
+    for (const subject of SUBJECTS) {
+      await page.goto(`${base}/${subject}/`);
+      await page.evaluate(() => document.fonts.ready);
+      const { y, height } = (await figuresOf(page).first().boundingBox())!;
+      expect.soft(y + height, `the lower edge in ${subject}`).toBeLessThanOrEqual(WIDE.height);
+    }
+  });
 
 const tagOf = (subject: string): { tag?: string } => (`/${subject}/` === chapter ? {} : { tag: "@walk" });
 
