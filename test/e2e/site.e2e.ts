@@ -170,21 +170,30 @@ async function openFully(page: Page, path: string): Promise<void> {
 async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<{ code: number; all: number }> {
   // By address, because a second worker gets the engine from the cache.
   const bodies = new Map<string, Promise<Buffer>>();
-  const data: Promise<Buffer>[] = [];
+  const data: (readonly [url: string, body: Promise<Buffer>])[] = [];
   const weigh = (response: Response): void => {
     // What is fetched ahead, for pages that may come next, is no script yet.
     if (response.request().resourceType() === "script") bodies.set(response.url(), response.body());
-    else if (response.url().includes("/assets/data/")) data.push(response.body());
+    else if (response.url().includes("/assets/data/")) data.push([response.url(), response.body()]);
   };
   page.on("response", weigh);
   await load();
   page.off("response", weigh);
   const all = await Promise.all(bodies.values());
+  // `openFully` loads every figure, whereas a reader loads the later ones only on nearing them: see figures.e2e.ts.
+  const later = await page
+    .locator("[data-explorable]")
+    .evaluateAll((figures: HTMLElement[]) =>
+      figures
+        .filter((figure) => figure.getBoundingClientRect().top + scrollY > 1.5 * innerHeight)
+        .map(({ dataset }) => `/explorable-${dataset["explorable"]}.`),
+    );
+  const firstData = data.filter(([url]) => !later.some((name) => url.includes(name))).map(([, body]) => body);
   const sizeOf = (some: readonly Buffer[]): number => some.reduce((sum, body) => sum + gzipSync(body).length, 0);
   // The bundler also delivers JSON as scripts: the sidebar and the catalogs.
   return {
     code: sizeOf(all.filter((body) => !body.subarray(0, 160).includes("exports=JSON.parse"))),
-    all: sizeOf([...all, ...(await Promise.all(data))]),
+    all: sizeOf([...all, ...(await Promise.all(firstData))]),
   };
 }
 
