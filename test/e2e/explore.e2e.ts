@@ -124,11 +124,11 @@ test("a live figure in a chapter loads the engine only once the reader acts, and
   await expect(figure).toHaveAttribute("data-status", "still");
   expect(page.workers()).toEqual([]);
   // The figure's code loads only now, so this click comes too early for it.
-  const member = figure.locator(".raft-member").first();
+  const member = figure.getByRole("button", { name: /^\w+ etcd-1$/ });
   await member.dispatchEvent("click");
   await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
   await expect(figure).toHaveAttribute("data-status", "ready");
-  await expect(member).toHaveAttribute("title", /^Restart/);
+  await expect(member).toHaveAccessibleName(/^Restart/);
 });
 
 test("a name has the same color in the text and in a small figure, which needs no engine", async ({ page }) => {

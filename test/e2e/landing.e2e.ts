@@ -137,6 +137,6 @@ test("after a link inside the site, a chapter's figures are there before their c
   const served = await tops();
   await visit(page, "/map/");
   await page.locator('main a[href="/cni/"]').first().click();
-  await expect(page.locator("figure[data-explorable] svg").first()).toBeVisible();
+  await expect(page.locator(".explore-frame:visible svg").first()).toBeVisible();
   await expect.poll(tops).toEqual(served);
 });
