@@ -8,7 +8,7 @@ import type { AddressMapOptions, SceneReading } from "./model.ts";
 import { toAddress } from "./parse.ts";
 
 export function readListener(world: World, options: AddressMapOptions, sight: Sight): SceneReading {
-  const { node, pod = "", port = 80 } = options;
+  const { node, pod = "", port = 80, goals = [] } = options;
   // The option `pod` is a name, or the label of a Pod whose name is generated.
   const server = listObjects(world, "pods", "default").find(
     ({ metadata }) => metadata.name === pod || metadata.labels?.["app"] === pod,
@@ -20,7 +20,10 @@ export function readListener(world: World, options: AddressMapOptions, sight: Si
   // netstat prints the local address of a listening socket as in `127.0.0.1:80`.
   const listensOn = new RegExp(`(\\S+):${port} `).exec(outputOf(world, `${inPod} netstat -ltn`))?.[1];
   const acceptsOutside = replyTo(world, `ssh ${node} nc -z -w 1 ${podAddress} ${port}`).hasPassed;
-  const acceptsInside = replyTo(world, `${inPod} nc -z -w 1 127.0.0.1 ${port}`).hasPassed;
+  // The goal of a sidecar is not met by a Pod that has lost it.
+  const { containers = [], initContainers = [] } = server?.spec ?? {};
+  const lacksSidecar = goals.some(({ kind }) => kind === "sidecar") && containers.length + initContainers.length < 2;
+  const acceptsInside = !lacksSidecar && replyTo(world, `${inPod} nc -z -w 1 127.0.0.1 ${port}`).hasPassed;
   return {
     scene: { kind: "listener", podAddress, acceptsOutside, acceptsInside, isHidden },
     // The subject is the address that the drawing marks.
