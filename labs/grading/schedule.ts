@@ -163,7 +163,7 @@ function judge(
 }
 
 /** Gives a failure the reason of the first matching diagnosis. A check that is still undecided at the end fails. */
-function diagnose(evidence: Evidence, check: string, judgement: Judgement): Judgement {
+export function diagnose(evidence: Evidence, check: string, judgement: Judgement): Judgement {
   if (judgement.kind === "passed" || (judgement.kind === "undecided" && !evidence.isOver)) return judgement;
   const failure: Failure = judgement.kind === "failed" ? judgement : { kind: "failed", reason: "undecided", facts: {} };
   if (failure.isUnchecked === true) return failure;

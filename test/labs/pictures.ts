@@ -3,6 +3,7 @@ import { trace, type World } from "@workbook/engine";
 import * as workbook from "@workbook/labs";
 import type { Finding, Submission } from "@workbook/labs";
 import { assert, expect, vi } from "vitest";
+import { diagnose } from "../../labs/grading/schedule.ts";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { findPosition } from "../../src/features/lab/model/steps/position.ts";
@@ -108,9 +109,9 @@ function judgeIn(world: World, grading: workbook.Grading, { id, schedule = 0 }: 
   const isOver = world.simulation.now >= forkedAt + lab.play.lengthMillis(drawn);
   const lines = trace(world, before.simulation.trace?.line.id);
   const check = lab.checks.find((candidate) => candidate.id === id)!;
-  const judged = check.judge({ ...context, world, drawn, forkedAt, isOver, lines });
-  if (judged.kind === "failed") return judged.facts;
-  return judged.kind === "undecided" && isOver ? {} : judged.kind;
+  const evidence = { ...context, world, drawn, forkedAt, isOver, lines };
+  const judged = diagnose(evidence, id, check.judge(evidence));
+  return judged.kind === "failed" ? judged.facts : judged.kind;
 }
 
 /** The sentence names no fault more fully than the one that is marked. */

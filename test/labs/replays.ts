@@ -8,6 +8,7 @@ import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
 import { forEachCase } from "../../labs/format/each.ts";
 import type { ConditionSpec } from "../../labs/model/spec.ts";
+import { diagnose } from "../../labs/grading/schedule.ts";
 import { truthIn } from "../../labs/grading/truth.ts";
 import type { Evidence } from "../../labs/model/lab.ts";
 import type { ScenarioFrame } from "../../labs/scenario/recording.ts";
@@ -110,10 +111,13 @@ export function expectFailureReplays(
     const judged = check.judge({ ...evidence, before: readOnly(start), world: remark < 0 ? readOnly(world) : world });
     const { failedSchedules: _failed, schedules: _run, ...numbers } = facts;
     expect.soft(judged.kind, label).not.toBe("passed");
-    expect.soft(judged.kind === "failed" ? judged.facts : {}, label).toEqual(numbers);
+    const diagnosed = diagnose({ ...evidence, before: start, world }, id, judged);
+    expect.soft(diagnosed.kind === "failed" ? diagnosed.facts : {}, label).toEqual(numbers);
     const conditions = remark < 0 ? [] : conditionsOf(lab, id);
+    // A diagnosis may replace what the check itself has found.
+    const found = judged.kind === "failed" ? judged.facts["found"] : undefined;
     if (conditions.length > 0)
-      expect.soft(foundAfter(steps, conditions, { ...context, world }), label).toContainEqual(facts["found"]);
+      expect.soft(foundAfter(steps, conditions, { ...context, world }), label).toContainEqual(found);
 
     const times = marksIn(playing).map(({ atMillis }) => atMillis);
     expect.soft(times, label).toEqual([at ?? expect.any(Number)]);
