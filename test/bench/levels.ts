@@ -1,20 +1,16 @@
 /**
  * `npm run bench:levels [-- BASELINE]`: plays the levels before each finale in Chromium, in build/ and in the baseline,
- * series by series. BASELINE is a commit, which is built once in .cache, or the directory of a built site. By default
- * it is the commit 5e3fee92. `ONLY=TEXT` selects the series whose names contain TEXT.
+ * series by series. `builds.ts` says what BASELINE can be. `ONLY=TEXT` selects the series whose names contain TEXT.
  *
  * A move is an arrow key on a grip, an edit or a command. Each gives an answer that was not tried before, and takes until
  * its result is drawn, including the command's own time. Only a move that both sites have is compared, because commands
  * differ in their work. A drag moves a grip across its range without a pause. `EACH=1` prints each move's times.
  */
-import { execFileSync } from "node:child_process";
-import { existsSync, globSync, mkdirSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
 import { chromium, type Locator, type Page } from "@playwright/test";
-import { type BenchCard, isAidedLevel } from "../../src/runtime/protocol/card.ts";
+import type { BenchCard } from "../../src/runtime/protocol/card.ts";
 import { serveStaticSite } from "../../src/server/static-site.mjs";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
-import { top } from "../structure/tree.ts";
+import { listBuilds, readLevels } from "./builds.ts";
 import { median } from "./measure.ts";
 
 /** A learner reads the task, and later what they have learned. */
@@ -133,36 +129,14 @@ async function playSeries(site: Site, series: string): Promise<void> {
   await site.page.goto("about:blank");
 }
 
-/** Each language has a card. */
-function readLevels(directory: string): readonly BenchCard[] {
-  const cards = globSync("assets/data/bench-*.json", { cwd: directory })
-    .map((file) => JSON.parse(readFileSync(join(directory, file), "utf8")) as BenchCard)
-    .filter((card) => isAidedLevel(card) && card.level!.levels.some(({ id }) => id === card.id));
-  const levels = [...new Map(cards.map((card) => [card.id, card])).values()];
-  return levels.toSorted((one, other) => one.level!.number - other.level!.number);
-}
-
-function buildCommit(commit: string): string {
-  const directory = join(top, ".cache/baselines", commit);
-  if (!existsSync(join(directory, "build/.stamp"))) {
-    mkdirSync(directory, { recursive: true });
-    execFileSync("git", ["archive", "--output", join(directory, "source.tar"), commit], { cwd: top });
-    execFileSync("tar", ["-xf", "source.tar"], { cwd: directory });
-    const env = { ...process.env, SITE_LANGUAGES: "en" };
-    execFileSync(process.execPath, ["src/tools/site/build.mjs"], { cwd: directory, env, stdio: "inherit" });
-  }
-  return join(directory, "build");
-}
-
 function ninthOf(values: readonly number[]): number {
   return values.toSorted((one, other) => one - other)[Math.ceil(0.9 * values.length) - 1] ?? Number.NaN;
 }
 
-const [, , baseline = "5e3fee92"] = process.argv;
 const browser = await chromium.launch({ executablePath: findChromium() ?? "", args: ["--disable-gpu"] });
 const sites: Site[] = [];
 const closers = [() => browser.close()];
-for (const directory of [existsSync(baseline) ? resolve(baseline) : buildCommit(baseline), join(top, "build")]) {
+for (const directory of listBuilds(process.argv[2])) {
   const server = await serveStaticSite({ directory, baseUrl: "/", port: 0 });
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
   await page.addInitScript(recordTimings);
