@@ -24,8 +24,13 @@ export interface Stored {
 
 export type LiveLab = ReturnType<typeof openLiveLab>;
 
-export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {}, grades: [] }, texts = words) {
-  const card: BenchCard = benchCard(lab, texts, pointsOf(lab), labs);
+export function openLiveLab(
+  lab: Lab,
+  stored: Stored = { files: {}, answers: {}, grades: [] },
+  texts = words,
+  precomputed?: BenchCard["precomputed"],
+) {
+  const card: BenchCard = { ...benchCard(lab, texts, pointsOf(lab), labs), precomputed };
   const local = startLocal(lab.id, stored.files, stored.cluster?.moment);
   const messages: (() => void)[] = [];
   /** Each finishes one grade, oldest first. None is ever cancelled. */

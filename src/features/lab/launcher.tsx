@@ -19,7 +19,12 @@ export function StartedLab({ card, open }: { readonly card: LabCard; readonly op
   if (first === undefined) return open.isShown ? <p className="studio-wait">{labText.starting()}</p> : null;
   return (
     <>
-      <LazyStudio id={card.id} open={open} onReady={setReady} />
+      <LazyStudio
+        id={card.id}
+        open={open}
+        onReady={setReady}
+        level={isAidedLevel(first.card) ? first.card : undefined}
+      />
       {isReady || !open.isShown ? null : <first.FirstFrame card={first.card} open={open} />}
     </>
   );
@@ -49,41 +54,69 @@ export async function loadFirstFrame({ id, view }: Pick<LabCard, "id" | "view">)
   return first;
 }
 
-export function loadStudio(): Promise<{ readonly Studio: typeof Studio }> {
-  return import(/* webpackChunkName: "studio" */ "./screens/studio.tsx");
+/** Loads `Studio` with the screens of a lab and of a chapter's cluster. */
+export async function loadStudio(): Promise<Record<"LabScreen" | "ChapterScreen", Screen> & StudioModule> {
+  const [studio, { LabScreen }, { ChapterScreen }] = await Promise.all([
+    import(/* webpackChunkName: "studio" */ "./screens/studio.tsx"),
+    import(/* webpackChunkName: "studio" */ "./screens/lab-screen.tsx"),
+    import(/* webpackChunkName: "studio" */ "./chapter-cluster/chapter-screen.tsx"),
+  ]);
+  return { Studio: studio.Studio, LabScreen, ChapterScreen };
 }
 
-/** The props of `Studio` that `LazyStudio` loads itself. Its caller gives the others. */
-type LoadedProps = Pick<ComponentProps<typeof Studio>, "card" | "LevelScreen">;
+interface StudioModule {
+  readonly Studio: typeof Studio;
+}
 
-type Props = Omit<ComponentProps<typeof Studio>, keyof LoadedProps> & {
+type Screen = ComponentProps<typeof Studio>["Screen"];
+
+/** What `LazyStudio` loads itself. Its caller gives the other props of `Studio`. */
+interface LoadedStudio extends StudioModule {
+  readonly card: BenchCard;
+  readonly Screen: Screen;
+}
+
+type Props = Omit<ComponentProps<typeof Studio>, keyof LoadedStudio> & {
   /** The id of a lab, or of a chapter's cluster. */
   readonly id: string;
+  /** The card of a level before the finale. */
+  readonly level?: BenchCard | undefined;
 };
 
-/** Loads and shows `Studio`, the running lab. Its cluster boots while its code loads. */
-export function LazyStudio({ id, ...props }: Props): ReactNode {
-  const loaded = useLoaded(() => {
-    bootCluster(id);
-    return Promise.all([loadStudio(), loadProps(id)]);
-  });
+/** Loads and shows `Studio`, the running lab. */
+export function LazyStudio({ id, level, ...props }: Props): ReactNode {
+  const loaded = useLoaded(() => (level === undefined ? loadForLab(id) : loadForLevel(level)));
   if (loaded === undefined) return null;
-  const [studio, loadedProps] = loaded;
   return (
     <Suspense>
-      <studio.Studio {...loadedProps} {...props} />
+      <loaded.Studio card={loaded.card} Screen={loaded.Screen} {...props} />
     </Suspense>
   );
 }
 
-/** Loads a lab's data, and the code that it needs besides `Studio`: a level's screen, or its view of the cluster. */
-async function loadProps(id: string): Promise<LoadedProps> {
+/** A level's beginning is precomputed, so the engine's download waits until its screen is there. */
+async function loadForLevel(card: BenchCard): Promise<LoadedStudio> {
+  const [studio, { LevelScreen }] = await Promise.all([
+    import(/* webpackChunkName: "level" */ "./screens/studio.tsx"),
+    import(/* webpackChunkName: "level" */ "./screens/level-screen.tsx"),
+  ]);
+  return { Studio: studio.Studio, Screen: LevelScreen, card };
+}
+
+/** The cluster of a lab or a chapter boots while its code loads. */
+async function loadForLab(id: string): Promise<LoadedStudio> {
+  bootCluster(id);
+  const [studio, card] = await Promise.all([loadStudio(), loadCardAndView(id)]);
+  // Only a chapter's cluster has `steps`, which are its blocks of code.
+  return { Studio: studio.Studio, Screen: card.steps === undefined ? studio.LabScreen : studio.ChapterScreen, card };
+}
+
+async function loadCardAndView(id: string): Promise<BenchCard> {
   const card = await loadBenchCard(id);
   // The engine is split into parts, and a card names those that its lab needs.
   preloadParts(card.parts);
-  if (isAidedLevel(card)) return { card, LevelScreen: (await import("./screens/level-screen.tsx")).LevelScreen };
   await loadView(card.view ?? "cluster");
-  return { card, LevelScreen: undefined };
+  return card;
 }
 
 /** Loads `Studio` and the engine while the pointer is on its way to a button that needs them. */

@@ -139,9 +139,7 @@ interface RunningProps {
 function RunningLevel({ card, hasBox, cards, seriesBox }: RunningProps): ReactNode {
   const open = useOpenLab(card.id);
   usePlaceInText(seriesBox, open.isShown && !hasBox);
-  useEffect(() => {
-    if (open.isShown) for (const other of cards) preload(other);
-  }, [cards, open.isShown]);
+  useEffect(() => (open.isShown ? whenIdle(() => cards.forEach(preload)) : undefined), [cards, open.isShown]);
   if (!open.isStarted) return null;
   return (
     <LoadBoundary isRequested>

@@ -28,7 +28,7 @@ const CHECKPOINT_MILLIS = 5000;
 /** Each restart can cost a command, so only this many follow each other without a new one. */
 const RESTARTS_MAX = 2;
 
-interface RemoteCluster extends Cluster {
+export interface RemoteCluster extends Cluster {
   /** Sets up another lab's cluster in the same worker. */
   readonly boot: (lab: string) => void;
   /** Returns the worker, which gets no further message from this cluster. */

@@ -1,12 +1,14 @@
 import type { TaskWork } from "../protocol/exam.ts";
 import { isPlayground } from "../protocol/playground.ts";
+import type { Precomputed } from "../protocol/precomputed.ts";
 import type { ClusterStart } from "../protocol/protocol.ts";
 import type { Session } from "../protocol/session.ts";
 import { createChecker } from "./checker.ts";
 import { type Cluster, clusterSession, valueOf } from "./cluster-session.ts";
 import { recycleWorker } from "./new-worker.ts";
-import { startCluster } from "./remote-cluster.ts";
-import { createStore } from "./store.ts";
+import { startPrecomputed } from "./precomputed-cluster.ts";
+import { type RemoteCluster, startCluster } from "./remote-cluster.ts";
+import { createStore, type Store } from "./store.ts";
 
 /** Debounces edits, so that a file is not written on every keystroke. */
 const WRITE_DEBOUNCE_MILLIS = 300;
@@ -18,6 +20,7 @@ interface RemoteOptions extends Omit<ClusterStart, "kind" | "loadNotices" | "rec
   /** Whether to prepare for a check in the background. */
   readonly isGraded?: boolean;
   readonly isLevel?: boolean;
+  readonly precomputed?: Precomputed | undefined;
 }
 
 export interface RemoteSession extends Session {
@@ -26,10 +29,20 @@ export interface RemoteSession extends Session {
 }
 
 /** A session in a Web Worker. A check gets a worker of its own, so that the cluster goes on and a check can be stopped. */
-export function startRemote({ isGraded, isLevel = false, ...options }: RemoteOptions): RemoteSession {
+export function startRemote({ isGraded, isLevel = false, precomputed, ...options }: RemoteOptions): RemoteSession {
   // A level's evaluation starts with the frame, so it must not wait for the terminal to be painted.
   const store = createStore(isLevel ? undefined : afterPaint);
-  const cluster = startCluster({ kind: "start", ...options }, store);
+  const checker = createChecker(options.lab, isGraded ?? !isPlayground(options.lab));
+  const startWith = (target: Store): RemoteCluster => {
+    const dispatch: Store["dispatch"] = (event) => {
+      target.dispatch(event);
+      // The evaluation of the opening would have warmed the checker up. Its worker finds the engine downloaded by now.
+      if (precomputed !== undefined && event.kind === "frame") checker.rehearse(precomputed.evaluations[0].request);
+    };
+    return startCluster({ kind: "start", ...options }, { ...target, dispatch });
+  };
+  const isUntouched = (options.moment ?? options.commands ?? options.editing) === undefined;
+  const cluster = precomputed && isUntouched ? startPrecomputed(precomputed, store, startWith) : startWith(store);
   const writes = createWriteBuffer((path, text) => cluster.send({ kind: "write", path, text }));
   const afterWrites: Cluster = {
     send: (input) => {
@@ -41,7 +54,6 @@ export function startRemote({ isGraded, isLevel = false, ...options }: RemoteOpt
       return cluster.ask(name, args);
     },
   };
-  const checker = createChecker(options.lab, isGraded ?? !isPlayground(options.lab));
   return {
     ...clusterSession(store, afterWrites),
     write: writes.add,

@@ -14,6 +14,7 @@ import type {
   Stage,
 } from "@workbook/labs";
 import type { LabDrawing } from "./lab-picture.ts";
+import type { Precomputed } from "./precomputed.ts";
 import type { ChapterStep } from "./session.ts";
 import type { ViewName } from "./view-request.ts";
 
@@ -91,6 +92,8 @@ export interface BenchCard extends LabCard, LabLinks {
   readonly picture?: "drawn" | "checks" | "none" | undefined;
   /** The picture of the untouched lab. A teacher's lab has none. */
   readonly firstPicture?: LabDrawing | undefined;
+  /** Set for the book's levels before a finale. */
+  readonly precomputed?: Precomputed | undefined;
   readonly schedules: number;
   readonly hasStory: boolean;
   /** The runs that show the lab's experiment, with the questions and rows that each answers. */

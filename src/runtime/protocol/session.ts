@@ -133,6 +133,8 @@ export interface SessionFrame {
   /** The same for each further terminal. */
   readonly sides?: Readonly<Record<number, Pick<SessionFrame, "ended" | "isBusy">>>;
   readonly wait?: Wait | undefined;
+  /** Set in a precomputed frame once the learner has done something that only the engine can answer. */
+  readonly awaitsEngine?: true;
   /** Whether a block of the chapter is about to start. */
   readonly isBlockPending?: boolean;
   /** Whether etcd has several members, so that its view has something to show. */

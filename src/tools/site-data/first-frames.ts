@@ -1,7 +1,8 @@
 import { digest } from "@workbook/engine";
 import { demonstrationsOf, isPrediction, type Lab, stageStarter, starterOf } from "@workbook/labs";
-import { drawsRun, isAidedLevel } from "../../runtime/protocol/card.ts";
+import { isAidedLevel } from "../../runtime/protocol/card.ts";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
+import type { Precomputed } from "../../runtime/protocol/precomputed.ts";
 import type { ViewName } from "../../runtime/protocol/view-request.ts";
 import { initialOptionsOf } from "../../pictures/views/initial-options.ts";
 import { openingViewAmong, viewsOfCard } from "../../workbench/cluster/lab-views.ts";
@@ -9,12 +10,14 @@ import { evaluateNow } from "../../workbench/worker/evaluate.ts";
 import { liveDrawing } from "../../pictures/worker/lab-picture/live.ts";
 import { hasEtcdMembers } from "../../runtime/simulation/lab-state.ts";
 import { viewDataOf } from "../../pictures/worker/views/view-data.ts";
+import { openingPictureOf, precomputeLevel } from "./precompute-level.ts";
 
 /** The view that a lab opens with, and that view's data, which holds no prose. */
 export interface FirstFrame {
   readonly view: ViewName;
   readonly data: unknown;
   readonly picture?: LabDrawing | undefined;
+  readonly precomputed?: Precomputed | undefined;
   /** The digest of the world. The lab's test compares its own with it, instead of setting the lab up a second time. */
   readonly digest: string;
 }
@@ -26,9 +29,11 @@ export function firstFrameOf(lab: Lab): FirstFrame {
   const view = openingViewAmong(views);
   const request = { name: view, options: initialOptionsOf(view, lab.id) };
   const data = viewDataOf({ start: world, now: world, history: () => [world] }, request);
-  const live = isAidedLevel(lab) && drawsRun(lab) ? undefined : liveDrawing(lab, [world]);
-  const picture = lab.level === undefined ? live : (live ?? drawStarterRun(lab));
-  return { view, data, picture, digest: digest(world) };
+  const precomputed = isAidedLevel(lab) ? precomputeLevel(lab) : undefined;
+  const picture = precomputed === undefined ? liveDrawing(lab, [world]) : openingPictureOf(precomputed);
+  const isLevel = lab.level !== undefined;
+  const firstPicture = isLevel ? (picture ?? drawStarterRun(lab)) : picture;
+  return { view, data, picture: firstPicture, precomputed, digest: digest(world) };
 }
 
 /** A level without a live picture opens with the test run of its starter. */

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { BOOK_PROJECT, labOf, labs, stagesIn } from "@workbook/labs";
-import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { type BenchCard, isAidedLevel } from "../../runtime/protocol/card.ts";
 import { COMMON_TEXT } from "../../ui/loading/common-text.ts";
 import { chapterIds, readChapter } from "../../lab-files/chapters.ts";
 import { isPlayground } from "../../runtime/protocol/playground.ts";
@@ -33,9 +33,11 @@ export function withFirstFrames(
     if (lab === undefined) return { name, data: { ...card, parts: manifestOf(card, registry) } };
     const simulation = simulationOfLab(lab);
     const compute = (): unknown => {
-      const { view, data: firstFrame, picture: firstPicture } = resultOf(simulation);
+      const { view, data: firstFrame, picture: firstPicture, precomputed } = resultOf(simulation);
       const parts = manifestOf({ id, view, picture: pictures.get(id) }, registry);
-      return name.startsWith("lab-") ? { ...card, view, parts } : { ...card, view, firstFrame, firstPicture, parts };
+      // A level before the finale shows only its picture, so the code of a view must not be loaded for it.
+      if (name.startsWith("lab-")) return { ...card, view: isAidedLevel(lab) ? undefined : view, parts };
+      return { ...card, view, parts, firstFrame, firstPicture, precomputed };
     };
     return { name, page: pageOfLab(pages, id)?.id, simulations: [simulation], inputs: card, compute };
   });

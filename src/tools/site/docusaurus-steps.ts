@@ -35,6 +35,8 @@ export interface ClientFiles {
   readonly entries: readonly string[];
   /** All that the bundle has in `assets`, sorted. */
   readonly assets: readonly string[];
+  /** For each `import()`, its argument and the files that it loads. */
+  readonly imports: readonly (readonly [request: string, files: readonly string[]])[];
 }
 
 export async function bundleClient(props: Props): Promise<ClientFiles> {
@@ -55,6 +57,9 @@ export async function bundleClient(props: Props): Promise<ClientFiles> {
   return {
     entries: compilations.flatMap(({ entrypoints }) => [...entrypoints.values()]).flatMap((entry) => entry.getFiles()),
     assets: emitted.filter((name) => name.startsWith("assets/")).toSorted(),
+    imports: compilations
+      .flatMap(({ chunkGroups }) => chunkGroups)
+      .flatMap((group) => group.origins.map(({ request }) => [request ?? "", group.getFiles()] as const)),
   };
 }
 

@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
 import { writeAtomically } from "../../disk/files.mjs";
 
-const COMMON = /^(?:main|styles|studio|terminal|workbench-css|engine-core)\.[0-9a-f]{8}\.(?:js|css)$/;
+const COMMON = /^(?:main|styles|studio|level|terminal|workbench-css|engine-core)\.[0-9a-f]{8}\.(?:js|css)$/;
 
 /** The files are 12 % smaller than with gzip. Quality 11 takes twice as long for 14 %, and quality 9 gives 7 %. */
 const QUALITY = 10;

@@ -87,7 +87,13 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
     const files = isStageBench(card)
       ? filesAt(card, store.readProject(card).current)
       : savedWorkIn(progress, card)?.files;
-    const session = startRemote({ lab: card.id, files: files ?? {}, isLevel, ...restored });
+    const session = startRemote({
+      lab: card.id,
+      files: files ?? {},
+      isLevel,
+      precomputed: card.precomputed,
+      ...restored,
+    });
     const drafts = trackDraft(session, draft);
     recordFirstOutput(session, transcript);
     sessionCount.current += 1;

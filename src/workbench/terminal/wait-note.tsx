@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { useSession } from "../session/use-session.ts";
+import { workbenchText } from "../text/workbench.ts";
 import type { explainWait } from "./explain-wait.ts";
 
 /** A routine wait is over by then, and must not move the terminal. */
@@ -35,10 +36,11 @@ export function WaitNote({
     const isBlocked = frame?.isBusy === true && frame.lastCommand === "running";
     return frame?.wait && (says === "reason" || isBlocked) ? long?.explain(frame.wait)[says] : undefined;
   });
+  const awaitsEngine = useSession(session, ({ frame }) => frame?.awaitsEngine === true);
   if (says === "busy") return text && <p className="lab-next">{text}</p>;
   return (
     <p className="wb-wait" role="status">
-      {text && <Inline text={text} />}
+      {awaitsEngine ? workbenchText.starting() : text && <Inline text={text} />}
     </p>
   );
 }

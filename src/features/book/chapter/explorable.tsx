@@ -42,9 +42,10 @@ export function Explorable({ id, isOpening = false }: Props): ReactNode {
 
 /** A small figure that plays a recording. */
 export function InlineExplorable({ id, isOpening = false }: Props): ReactNode {
+  const isCovered = useIsCovered();
   return (
     <figure data-explorable={id} data-inline="" data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
-      <Island name={`explorable-${id}`} waiting={null}>
+      <Island name={`explorable-${id}`} waiting={null} hydrates={isCovered ? "never" : "near"}>
         <Loaded id={id} isOpening={isOpening} />
       </Island>
     </figure>

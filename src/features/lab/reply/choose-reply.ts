@@ -23,8 +23,10 @@ export function chooseReply(context: ReplyContext): LabReply {
   const { result } = state;
   if (result === undefined)
     return isAidedLevel(card) ? { tone: "plain", text: workbenchText.starting() } : inviteToBegin(context);
-  if (hasPassedSoFar(context, result))
-    return { tone: "plain", text: loopText.heldSoFar({ count: card.schedules }), isInterim: true };
+  if (hasPassedSoFar(context, result)) {
+    const text = card.schedules > 1 ? loopText.heldSoFar({ count: card.schedules }) : loopText.trying();
+    return { tone: "plain", text, isInterim: true };
+  }
   return { notes: listSideRemarks(context, result), ...replyToResult(context, result) };
 }
 

@@ -3,8 +3,7 @@ import { type ReactNode, useEffect, useLayoutEffect } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import type { OpenLab } from "../../../ui/use-open-lab.ts";
-import { LabScreen } from "./lab-screen.tsx";
-import { ChapterScreen } from "../chapter-cluster/chapter-screen.tsx";
+import type { ScreenProps } from "../state/use-screen.ts";
 import { OpenInAnotherTab } from "../../../workbench/notices.tsx";
 import { Starting, useIsSlow, useStatus } from "../../../workbench/starting.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
@@ -14,14 +13,14 @@ interface Props {
   /** A lab, or a chapter's cluster. */
   readonly card: BenchCard;
   readonly open: OpenLab;
-  /** Replaces `LabScreen`. Only a level loads it. */
-  readonly LevelScreen: typeof LabScreen | undefined;
+  /** That of a lab, of a level or of a chapter's cluster. */
+  readonly Screen: (props: ScreenProps) => ReactNode;
   /** Tells the page when to remove the first frame, the static screen that a lab shows while it loads. */
   readonly onReady: (isReady: boolean) => void;
 }
 
-/** Starts the simulated cluster for a lab, a level or a chapter, and shows the matching screen once it is ready. */
-export function Studio({ card, open, LevelScreen, onReady }: Props): ReactNode {
+/** Starts the simulated cluster for a lab, a level or a chapter, and shows its screen once it is ready. */
+export function Studio({ card, open, Screen, onReady }: Props): ReactNode {
   // The connection to the cluster, which is restored from the browser's storage or from a shared link.
   const managed = useManagedSession(card, open.link);
   const { session, isRestored, isElsewhere: isInAnotherTab } = managed;
@@ -37,7 +36,6 @@ export function Studio({ card, open, LevelScreen, onReady }: Props): ReactNode {
   // first, so the first frame is still there for it.
   useEffect(() => onReady(replacesFirstFrame), [onReady, replacesFirstFrame]);
   usePauseWhileHidden(session, open.isShown);
-  const Screen = isLab ? (LevelScreen ?? LabScreen) : ChapterScreen;
   if (session !== undefined && isReady)
     return <Screen key={managed.sessionKey} card={managed.card} open={open} managed={managed} session={session} />;
   // A lab's first frame is still in view.

@@ -1,22 +1,46 @@
-// The part of the evaluator (`evaluator.ts`) that gets an evaluation of a submission, from the worker or from a cache.
+// The part of the evaluator (`evaluator.ts`) that gets an evaluation of a submission, from the worker, from a cache, or
+// from what the site's build has precomputed.
 // An evaluation is a grade's report, with a drawing of one test run.
 import { type BenchCard, followsEdits } from "../../../../runtime/protocol/card.ts";
 import type { Evaluated, EvaluationOutcome } from "../../../../runtime/protocol/evaluation.ts";
 import { listWorkChecks } from "../grade/check-roles.ts";
+import { isSolvedBy } from "../grade/is-solved.ts";
 import type { EvaluatorEffect, EvaluatorState, EvaluatorTurn, EventOf, LearnerMove } from "./evaluator-types.ts";
 import { canShowTestRun } from "./run-request.ts";
 import { listSteps } from "../steps/steps.ts";
 
 const CACHED_EVALUATIONS_MAX = 200;
 
-/** Returns the effect that gets the evaluation for a turn, which is the handling of one submission. */
-export function requestEvaluation(state: EvaluatorState, turn: EvaluatorTurn, card: BenchCard): EvaluatorEffect {
-  const { submission } = turn.move;
+/** Returns the effects that get the evaluation for a turn, which is the handling of one submission. */
+export function requestEvaluation(
+  state: EvaluatorState,
+  { number: turn, move }: EvaluatorTurn,
+  card: BenchCard,
+): readonly EvaluatorEffect[] {
+  const { submission } = move;
   const { starterFailure, hints } = state;
-  const cached = state.cache.get(cacheKeyOf(turn.move));
-  if (cached !== undefined) return { kind: "recall", turn: turn.number, submission, outcome: cached };
-  const pictureRequest = canShowTestRun(card) ? { order: guessFailureOrder(card), starterFailure } : undefined;
-  return { kind: "evaluate", turn: turn.number, submission, picture: pictureRequest, hints };
+  const recall = (outcome: Evaluated): EvaluatorEffect => ({
+    kind: "recall",
+    event: { kind: "evaluated", turn, submission, outcome },
+  });
+  const cached = state.cache.get(cacheKeyOf(move));
+  if (cached !== undefined) return [recall(cached)];
+  const picture = canShowTestRun(card) ? { order: guessFailureOrder(card), starterFailure } : undefined;
+  const evaluate: EvaluatorEffect = { kind: "evaluate", turn, submission, picture, hints };
+  const precomputed = findPrecomputed(state, move, card);
+  if (precomputed === undefined) return [evaluate];
+  if (!isSolvedBy(card, precomputed.final)) return [recall(precomputed)];
+  // Only a real grade stores a win, so this one is shown as an interim result.
+  const { report, finding, drawing } = precomputed;
+  const progress = { share: 0, runs: [], interim: { report, finding, drawing } };
+  return [{ kind: "recall", event: { kind: "progressed", turn, progress } }, evaluate];
+}
+
+function findPrecomputed({ hints }: EvaluatorState, move: LearnerMove, card: BenchCard): Evaluated | undefined {
+  const key = cacheKeyOf(move);
+  const { outcome } = card.precomputed?.evaluations.find(({ request }) => cacheKeyOf(request) === key) ?? {};
+  // A hint can uncover a part of a command's picture, which was drawn without one.
+  return card.takesCommands && hints.length > 0 ? undefined : outcome;
 }
 
 /**
@@ -43,8 +67,9 @@ function isCompleteEvaluation(outcome: EvaluationOutcome): outcome is Evaluated 
   return outcome.kind === "evaluated" && outcome.drawing?.kind !== "error";
 }
 
-export function isCached({ cache }: EvaluatorState, move: LearnerMove): boolean {
-  return cache.has(cacheKeyOf(move));
+/** Whether the move's evaluation can be shown without the worker. */
+export function isKnown(state: EvaluatorState, move: LearnerMove, card: BenchCard): boolean {
+  return state.cache.has(cacheKeyOf(move)) || findPrecomputed(state, move, card) !== undefined;
 }
 
 function cacheKeyOf({ submission }: Pick<LearnerMove, "submission">): string {

@@ -71,8 +71,8 @@ export class EvaluatorRunner {
       case "evaluate":
         return void this.#evaluate(effect);
       case "recall":
-        // The cached evaluation arrives like a worker's reply, after the present event has been handled.
-        return queueMicrotask(() => this.#handle({ ...effect, kind: "evaluated" }));
+        // The known evaluation arrives like a worker's reply, after the present event has been handled.
+        return queueMicrotask(() => this.#handle(effect.event));
       case "draw":
         return void this.#draw(effect);
       case "start-timer":

@@ -3,7 +3,7 @@
 // only the newest move waits for it. Each function returns the next state, and effects for the caller to carry out.
 import { type BenchCard, isAidedLevel } from "../../../../runtime/protocol/card.ts";
 import { beginAction } from "./actions.ts";
-import { isCached, requestEvaluation } from "./evaluator-requests.ts";
+import { isKnown, requestEvaluation } from "./evaluator-requests.ts";
 import type {
   EvaluatorContext,
   EvaluatorEffect,
@@ -25,8 +25,8 @@ export function onMove(state: EvaluatorState, newest: LearnerMove, context: Eval
   const turn = turnOf(state);
   if (turn === undefined) return beginTurn(state, newest, context);
   const move = replaceWaitingMove(turn.waiting, newest);
-  // A cached grade needs no worker, so there is nothing to wait for.
-  if (isCached(state, move)) return beginTurn(state, move, context);
+  // A known grade needs no worker, so there is nothing to wait for.
+  if (isKnown(state, move, context.card)) return beginTurn(state, move, context);
   // A slow grade would hold the move up, only to show a result that is already out of date.
   if (!isGradedQuickly(context.card)) return beginTurn(state, move, context);
   const queued = updateTurn(state, { waiting: move });
@@ -84,7 +84,7 @@ function beginTurn(state: EvaluatorState, move: LearnerMove, context: EvaluatorC
       action,
       turnCount: turn.number,
     },
-    effects: [...stopTimer(state), requestEvaluation(state, turn, context.card)],
+    effects: [...stopTimer(state), ...requestEvaluation(state, turn, context.card)],
   };
 }
 

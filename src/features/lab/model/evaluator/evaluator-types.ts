@@ -111,8 +111,8 @@ export type EvaluatorEffect =
       readonly picture: Omit<PictureRequest, "seen"> | undefined;
       readonly hints: readonly string[];
     }
-  /** Replies with `evaluated` from the cache, without the worker. */
-  | { readonly kind: "recall"; readonly turn: number; readonly submission: Submission; readonly outcome: Evaluated }
+  /** Replies with this event, which is known without the worker. */
+  | { readonly kind: "recall"; readonly event: EventOf<"evaluated" | "progressed"> }
   /** Asks the worker for a picture of this result. It replies with `drawn`. */
   | {
       readonly kind: "draw";

@@ -103,7 +103,7 @@ test.each<[string, BenchCard, Input[], phase: string, effects: string, shown?: N
   ["an earlier visit's grade is shown, and then drawn", level, [{ kind: "restored", known: { submission: answers.short, report: outcomes.short.final } }], "idle", "draw", "short"],
 ])("%s", (_, card, inputs, ...[phase, effects, shown]) => {
   const last = play(card, inputs);
-  const named = last.effects.map((one) => ("submission" in one ? `${one.kind} ${nameOf(one.submission)}` : one.kind));
+  const named = last.effects.map((one) => (one.kind === "recall" ? { ...one.event, kind: one.kind } : one)).map((one) => ("submission" in one ? `${one.kind} ${nameOf(one.submission)}` : one.kind));
   expect([last.state.phase.kind, named.join(", "), nameOf(last.state.shown.result?.submission)]).toEqual([phase, effects, shown]);
   expect(last.state.shown.grading === undefined).toBe(phase === "idle");
 });

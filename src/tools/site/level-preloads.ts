@@ -1,0 +1,48 @@
+// A link to a level opens its chapter's page, which would discover the level's files in five round trips.
+// So that page gets a script that asks for them all at once if its address names a level.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Lab, labs } from "@workbook/labs";
+import { cardNameOf, isAidedLevel } from "../../runtime/protocol/card.ts";
+import { COMMON_TEXT } from "../../ui/loading/common-text.ts";
+import type { FetchedFile, FetchedFiles } from "../site-data/fetched-files.ts";
+import type { ClientFiles } from "./docusaurus-steps.ts";
+
+/** The ends of what `src/features/lab/launcher.tsx` imports for a level. */
+const SCREENS = ["/first-frame.tsx", "/level-first-frame.tsx", "/level-screen.tsx"];
+
+/** `root` is the address of the files that all languages share. */
+export function addLevelPreloads(outDir: string, root: string, client: ClientFiles, { files }: FetchedFiles): void {
+  const dataOf = (name: string): readonly FetchedFile[] => files.filter((file) => file.name === `${name}.json`);
+  const cardOf = (kind: string, { id }: Lab): readonly FetchedFile[] => dataOf(`${kind}-${cardNameOf(id)}`);
+  const codeOf = (end: string): readonly string[] =>
+    client.imports.flatMap(([request, loaded]) => (request.endsWith(end) ? loaded : []));
+  const levels = labs.filter(({ level }) => level !== undefined);
+  for (const [page, series] of Map.groupBy(levels, (lab) => cardOf("bench", lab)[0]?.page)) {
+    if (page === undefined) continue;
+    const data = [...series.flatMap((lab) => cardOf("lab", lab)), ...dataOf(COMMON_TEXT)].map(({ path }) => path);
+    const shared = [...new Set([...data, ...SCREENS.flatMap(codeOf)])];
+    const ownFilesOf = (lab: Lab): readonly string[] => [
+      ...cardOf("bench", lab).map(({ path }) => path),
+      ...(typeof lab.picture === "object" ? codeOf(`/${lab.picture.view}/drawing.tsx`) : []),
+    ];
+    const own = Object.fromEntries(series.filter(isAidedLevel).map((lab) => [lab.id, ownFilesOf(lab)]));
+    const script = `(${preload.toString()})(...${JSON.stringify([root, own, shared])})`.replaceAll(/\s+/g, " ");
+    const file = join(outDir, page, "index.html");
+    writeFileSync(file, readFileSync(file, "utf8").replace("</title>", `</title><script>${script}</script>`));
+  }
+}
+
+/** Runs in the page as one line. The page's own scripts come first, so that it hydrates while the rest downloads. */
+function preload(root: string, own: Readonly<Record<string, readonly string[]>>, shared: readonly string[]): void {
+  const id = new URLSearchParams(location.search).get("lab") ?? "";
+  addEventListener("DOMContentLoaded", () => {
+    for (const path of Object.hasOwn(own, id) ? new Set([own[id] ?? [], shared].flat()) : []) {
+      const link = Object.assign(document.createElement("link"), { rel: "preload", href: root + path });
+      link.fetchPriority = "low";
+      if (path.endsWith(".json")) Object.assign(link, { as: "fetch", crossOrigin: "anonymous" });
+      else link.as = path.endsWith(".css") ? "style" : "script";
+      document.head.append(link);
+    }
+  });
+}
