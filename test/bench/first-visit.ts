@@ -64,6 +64,14 @@ async function serve(directory: string) {
   return { server, link: await linkTo(server.port), addressOf, ids: firstLevels.map(({ id }) => id).toSorted() };
 }
 
+/** The median of each site. */
+async function timeLevel(id: string, runs: number): Promise<number[]> {
+  const millis = sites.map((): number[] => []);
+  for (let run = 0; run < runs; run++)
+    for (const [index, { link, addressOf }] of sites.entries()) millis[index]!.push(await visit(link, addressOf(id)));
+  return millis.map(median);
+}
+
 function compare([before = 0, now = 0]: readonly number[]): string {
   return `${now} ms against ${before} (${(now / before).toFixed(2)} of the time)`;
 }
@@ -75,10 +83,7 @@ for (const [name, runs] of Object.entries(LINKS)) {
   const medians: number[][] = [];
   for (const { link } of sites) link.isSlow = name === "slow";
   for (const id of ids) {
-    const millis = sites.map((): number[] => []);
-    for (let run = 0; run < runs; run++)
-      for (const [index, { link, addressOf }] of sites.entries()) millis[index]!.push(await visit(link, addressOf(id)));
-    medians.push(millis.map(median));
+    medians.push(await timeLevel(id, runs));
     console.log(`  ${id}: ${compare(medians.at(-1)!)}`);
   }
   console.log(`${name} link, median: ${compare(sites.map((_, index) => median(medians.map((pair) => pair[index]!))))}`);
