@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { CallsDrawing } from "../../src/pictures/drawings/network/journey/calls/drawing.tsx";
 import type { CallsPicture } from "../../src/pictures/drawings/network/journey/calls/model.ts";
+import { momentAt } from "../../src/pictures/drawings/network/journey/calls/moment.ts";
 import { turnOf } from "../../src/pictures/drawings/network/journey/turns.ts";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
 import { layOut } from "../../src/pictures/drawings/network/journey/layout.ts";
@@ -26,6 +27,7 @@ function outcomesOf(trips: readonly Trip[]): readonly string[] {
 test.each<[string, Values, string | undefined]>([
   ["where-the-address-changes", { backend: "near" }, undefined],
   ["where-the-address-changes", { tracking: false }, "notForwarded"],
+  ["source-on-the-way-out", { to: "unchanged" }, "notForwarded"],
   ["route-or-tunnel", { method: "vxlan" }, undefined],
   ["route-or-tunnel", { method: "vxlan", size: 1500 }, "tooLarge"],
   ["lvs-modes", { gateway: "10.9.0.1" }, "unexpected"],
@@ -199,6 +201,15 @@ test("a node's stops light up one at a time, and none before the packet has come
     "over over current",
     "over over over",
   ]);
+});
+
+test.each([
+  ["two-connections-in", [0, 1, 0]],
+  ["queries-before-the-call", [0, 1, 2, 3, 4]],
+])("%s plays its connections in the order %j", (id, order) => {
+  const data = run(id).pictures[0] as CallsPicture;
+  const indexes = Array.from({ length: 100 }, (_, percent) => momentAt(data, percent / 100, true).index);
+  expect(indexes.filter((index, percent) => index !== indexes[percent - 1])).toEqual(order);
 });
 
 test("the figure on DNS rests on the answer", () => {

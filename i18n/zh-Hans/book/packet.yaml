@@ -101,9 +101,9 @@ same-node/explorable1.pictures.0.map.3.label:
   linted: 0cjjvo
   text: 另一个 Pod
 same-node/explorable1.pictures.0.tables.0.label:
-  source: xl6u83
-  linted: qipwnr
-  text: ARP 缓存
+  source: urs09v
+  linted: vrf6el
+  text: ARP 缓存：near
 same-node/explorable1.pictures.0.tables.0.note:
   source: 6btqut
   linted: zi18c2
@@ -136,9 +136,9 @@ across-nodes/explorable1.title:
   linted: 5a8u7j
   text: 跨节点时，数据包外面再套一层
 across-nodes/explorable1.caption:
-  source: sxe5wq
-  linted: a4p9zr
-  text: 路由器只认识节点，不认识 Pod，所以隧道在外层写上节点的地址。
+  source: 4t7gp8
+  linted: 7vtvem
+  text: 节点有通往对方 Pod 的路由，但中间的路由器只认识节点。
 across-nodes/explorable1.alt:
   source: c45yz1
   linted: rqn5vk
@@ -167,6 +167,10 @@ across-nodes/explorable1.pictures.0.tables.0.label:
   source: eij163
   linted: dtzy2a
   text: 通往 api 的路由
+across-nodes/explorable1.pictures.0.tables.0.note:
+  source: d6sm63
+  linted: qt565h
+  text: 经隧道
 across-nodes/explorable1.results.0.text:
   source: rs81us
   linted: 49nxdq
@@ -197,9 +201,9 @@ netfilter/explorable1.title:
   linted: cd0rro
   text: Service 的地址不属于任何机器
 netfilter/explorable1.caption:
-  source: ule9r5
-  linted: w3bnmz
-  text: 节点先查一条链，再选路由，然后查另一条链。目前还没有规则能匹配。
+  source: ld80e8
+  linted: sm8tfl
+  text: 节点先查一条规则链，再选路由，然后查另一条链。目前还没有规则能匹配。
 netfilter/explorable1.alt:
   source: z4rjix
   linted: 1pepfy
@@ -237,13 +241,13 @@ netfilter/explorable1.pictures.0.tables.2.note:
   linted: bt2t9t
   text: 无改动
 netfilter/explorable1.results.0.text:
-  source: qc7fhy
-  linted: 27wv1i
-  text: '**在路由器那里丢了**。Pod 的数据包经 veth pair 进入节点，所以第一条链是 `PREROUTING`。'
+  source: ujm8uk
+  linted: 053dv2
+  text: '**丢了，因为 10.96.0.80 不属于任何机器**。`PREROUTING` 里要是有规则，就能改写这个目的地址。'
 netfilter/explorable1.results.1.text:
-  source: bkyp95
-  linted: 82imxz
-  text: '**在路由器那里丢了**。节点自己的数据包从节点内部发出，所以第一条链是 `OUTPUT`。'
+  source: ipcxm4
+  linted: 27105t
+  text: '**同样丢了**。节点自己的数据包不经过 `PREROUTING`，所以那条规则要写在 `OUTPUT` 里。'
 dnat:
   source: pe3cgf
   linted: iw1oqz
@@ -285,6 +289,10 @@ dnat/explorable1.pictures.0.tables.1.label:
   source: no2ap7
   linted: aqdlme
   text: 2. 路由
+dnat/explorable1.pictures.0.tables.1.note:
+  source: npb3hs
+  linted: ddwse9
+  text: 经网桥
 dnat/explorable1.results.0.text:
   source: a56429
   linted: dhadkp
@@ -333,17 +341,17 @@ conntrack/explorable1.pictures.0.aliases.0.label:
   linted: gpuc3t
   text: Service
 conntrack/explorable1.pictures.0.tables.0.label:
-  source: q360h9
-  linted: wqvx0r
-  text: conntrack 表项
+  source: qj9t52
+  linted: 4ghc16
+  text: conntrack：请求
 conntrack/explorable1.pictures.0.tables.0.note:
   source: pjqgcf
   linted: ev5b82
   text: 无
 conntrack/explorable1.pictures.0.tables.1.label:
-  source: rx8cgv
-  linted: mo3n07
-  text: 表项状态
+  source: e9u9oj
+  linted: 62xzcg
+  text: conntrack：回包
 conntrack/explorable1.results.0.text:
   source: ol665o
   linted: 7jk6s8
@@ -429,9 +437,9 @@ snat/explorable1.caption:
   linted: 1ooyls
   text: 互联网没法给 Pod 的地址回包。在 `POSTROUTING` 里，第一条匹配的规则说了算。
 snat/explorable1.alt:
-  source: e035iu
-  linted: l6v4x2
-  text: 发往互联网的数据包匹配最后一条规则，于是节点替换它的源地址，网关再换一次。发往 api 的数据包匹配前面的规则，源地址保持不变。
+  source: 9ujihe
+  linted: tdpw18
+  text: 发往互联网的数据包匹配最后一条规则，于是节点替换它的源地址，网关再换一次。没有这条规则，网关就把它丢弃。发往 api 的数据包匹配前面的规则，源地址保持不变。
 snat/explorable1.controls.to.label:
   source: upmyp3
   linted: if145p
@@ -441,6 +449,10 @@ snat/explorable1.controls.to.options.0.label:
   linted: 1sdwmn
   text: 互联网
 snat/explorable1.controls.to.options.1.label:
+  source: g4du28
+  linted: ryi8l7
+  text: 不做 SNAT
+snat/explorable1.controls.to.options.2.label:
   source: l5t7ih
   linted: v8jsxc
   text: api
@@ -460,11 +472,19 @@ snat/explorable1.pictures.0.tables.1.label:
   source: y2hq7y
   linted: aiik9n
   text: 2. 发往任意地址
+snat/explorable1.pictures.0.tables.1.note:
+  source: dlvatc
+  linted: qg9uhv
+  text: 没有规则
 snat/explorable1.results.0.text:
+  source: y9qn2k
+  linted: ueae36
+  text: '**网关丢弃了数据包**。它的源地址仍是 Pod 的地址，回包到不了那里。'
+snat/explorable1.results.1.text:
   source: 6wmssl
   linted: qkwna3
   text: '**`RETURN` 先匹配**，所以源地址不变，`api` 看得到是谁在访问。'
-snat/explorable1.results.1.text:
+snat/explorable1.results.2.text:
   source: 4cawk2
   linted: 9tvpxr
   text: '**只有 `MASQUERADE` 匹配**。节点替换了源地址，网关又换了一次。'
@@ -517,14 +537,22 @@ way-in/explorable1.pictures.0.map.3.label:
   source: bfsx1o
   linted: 9nz2eq
   text: 控制器
+way-in/explorable1.pictures.0.signs.0.label:
+  source: 4q7m06
+  linted: kstbmd
+  text: Ingress 规则：
+way-in/explorable1.pictures.0.signs.1.label:
+  source: iwuml2
+  linted: h8hmz3
+  text: api.example.com → api
 way-in/explorable1.results.0.text:
   source: yxcj82
   linted: l4m4d3
   text: '**控制器返回 404**，因为没有哪个 Ingress 匹配这个主机名。它不会建立第二条连接。'
 way-in/explorable1.results.1.text:
-  source: i0l504
-  linted: md641k
-  text: '**控制器读取主机名，建立第二条连接**，所以在 `api` 看来，客户端就是控制器。'
+  source: 34sdip
+  linted: uaorwp
+  text: '**控制器读取主机名，建立第二条连接**，通向 `api`，再把响应转交给访客。'
 whole-trip:
   source: 4njg40
   linted: o08zx5
@@ -555,9 +583,9 @@ whole-trip/explorable1.title:
   linted: kumrlx
   text: 同样是超时，丢包的位置有三种
 whole-trip/explorable1.caption:
-  source: htc43v
-  linted: ebqito
-  text: 在 `web` 看来，它们毫无区别。在 `worker-2` 上抓包就能分清。
+  source: ecdlge
+  linted: gz4aj6
+  text: '`web` 每次看到的都是超时。在 `worker-2` 上抓包，就能分清这三种情况。'
 whole-trip/explorable1.alt:
   source: cbzcdc
   linted: m3gia3
@@ -603,17 +631,17 @@ whole-trip/explorable1.pictures.0.tables.1.note:
   linted: d4oxks
   text: 未抓到
 whole-trip/explorable1.results.0.text:
-  source: 54olsy
-  linted: 65e7n8
-  text: '**抓不到请求**，说明它还没到这里就丢了。'
+  source: wql2ul
+  linted: l00oqh
+  text: '**什么也没抓到**，说明请求还没到 `eth0` 就丢了。'
 whole-trip/explorable1.results.1.text:
-  source: tktunq
-  linted: zezjo9
-  text: '**只缺回包**，所以要继续朝 Pod 的方向查。'
+  source: hq0o8m
+  linted: px72m7
+  text: '**抓到了请求 `[S]`，却没有回包**，所以要继续朝 Pod 的方向查。'
 whole-trip/explorable1.results.2.text:
-  source: fdnndm
-  linted: ieas8j
-  text: '**请求和回包都抓到了**，所以故障在回程上。'
+  source: hu0mho
+  linted: 6doo6j
+  text: '**回包 `[S.]` 也抓到了**，所以故障在回程上。'
 client-address:
   source: 80vgvi
   linted: 0hlzd8
@@ -654,9 +682,9 @@ client-address/explorable1.pictures.0.signs.0.label:
   linted: 25mcoq
   text: 只用自己的 Pod
 client-address/explorable1.pictures.0.signs.1.label:
-  source: w1w9yk
-  linted: mvrg11
-  text: 可用任意 Pod
+  source: 3869ep
+  linted: h3ljel
+  text: 任意节点的 Pod
 client-address/explorable1.pictures.0.tables.0.label:
   source: 3ca4mc
   linted: dgbh1a
@@ -670,9 +698,9 @@ client-address/explorable1.results.1.text:
   linted: e5sq84
   text: '**Pod 看到的是你的地址** <<seen>>。连接不出这个节点，所以源地址不用改。'
 client-address/explorable1.results.2.text:
-  source: tzpa0w
-  linted: 6xmfzm
-  text: '**Pod 看到的是所在节点的地址 <<seen>>**。即使 Pod 就在本节点，源地址也会被替换。'
+  source: ofmm6i
+  linted: nxtbz7
+  text: '**Pod 看到的是 `worker-1` 网桥的地址 <<seen>>**。即使 Pod 就在本节点，源地址也会被替换。'
 client-address/explorable1.results.3.text:
   source: rdmvuj
   linted: d4c57t

@@ -65,6 +65,7 @@ export function JourneyDrawing({ journey, options, share, marked, marks, childre
   const gateway = strandedGateway(journey, layout);
   const atFault = [...packets.map((packet) => clashOf(packet, layout)), isUnsent ? gateway : undefined];
   const tables = placeTables(layout, journey.tables, options.tables);
+  const replyPlaces = tables.filter(({ by }) => by === "reply").map(({ place }) => place);
   const failsTest = tables.some(({ passed }) => passed === false) || journey.trips.some(({ isUnwanted }) => isUnwanted);
   const walls = options.walls?.filter((_, index) => journey.standing?.[index] === true) ?? [];
   const { earlier, later, tunnels } = trailsOf(journey, packets, layout);
@@ -108,7 +109,7 @@ export function JourneyDrawing({ journey, options, share, marked, marks, childre
           <Sign key={sign.at.join()} {...sign} layout={layout} />
         ))}
         <Tests journey={journey} options={options} share={share} layout={layout} />
-        <Tags packets={packets} layout={layout} placeTag={placeTag} />
+        <Tags packets={packets} layout={layout} placeTag={placeTag} replyPlaces={replyPlaces} />
         {walls.map((wall) => (
           <Firewall key={wall.label} wall={wall} packets={packets} layout={layout} />
         ))}

@@ -26,8 +26,9 @@ interface TracksProps extends PacketProps {
 }
 
 export function Tracks({ packet, layout, wires, isCurrent }: TracksProps): ReactNode {
-  // An ARP exchange that is over leaves only its trails to the bystanders.
-  const legs = packet.lane === "arp" && !isCurrent ? packet.legs.filter(({ isCopy }) => isCopy) : packet.legs;
+  // An ARP exchange that is over leaves only the trails of a question that bystanders have heard too.
+  const isErased = packet.lane === "arp" && !isCurrent && !packet.legs.some(({ isCopy }) => isCopy);
+  const legs = isErased ? [] : packet.legs;
   return (
     <g data-lane={packet.lane}>
       {legs.map((leg, index) => (

@@ -29,15 +29,20 @@ interface Props {
   readonly packets: readonly Packet[];
   readonly layout: JourneyLayout;
   readonly placeTag: PlaceTag | undefined;
+  /** The ids of the places with a table for the reply, whose change to it stays tagged. */
+  readonly replyPlaces: readonly string[];
 }
 
 /** A place shows only its latest tag. */
-export function Tags({ packets, layout, placeTag }: Props): ReactNode {
+export function Tags({ packets, layout, placeTag, replyPlaces }: Props): ReactNode {
   // Where a reply can bypass netfilter, its way is the subject.
   const keepsReplies = layout.spots.some(({ isBypass }) => isBypass);
-  const actions = packets
-    .filter((packet) => keepsReplies || !packet.isReturn || !hasEnded(packet))
-    .flatMap((packet) => packet.beats.flatMap((beat) => tagsOf(beat, packet, layout)));
+  const actions = packets.flatMap((packet) => {
+    const keepsAll = keepsReplies || !packet.isReturn || !hasEnded(packet);
+    return packet.beats
+      .filter(({ kind, at }) => keepsAll || (kind === "rewrite" && replyPlaces.includes(at)))
+      .flatMap((beat) => tagsOf(beat, packet, layout));
+  });
   const clashes = packets
     .flatMap((packet) => clashOf(packet, layout) ?? [])
     .map(({ id }): Tag => ({ at: id, text: journeyText["tag.clash"](), lane: "error" }));

@@ -11,7 +11,8 @@ import { placeTables } from "../tables.tsx";
 import { useSize } from "../../../../views/use-size.ts";
 import { HopList } from "./hop-list.tsx";
 import { isWon, marksOf } from "./marks.tsx";
-import { type CallsPicture, type Connection, durationsOf, type CallsMoment } from "./model.ts";
+import { type CallsPicture, type Connection } from "./model.ts";
+import { momentAt } from "./moment.ts";
 import { journeyAt } from "./selection.ts";
 
 type Props = Pick<DrawingProps<CallsPicture>, "data" | "share" | "size" | "verdict"> & Clicks;
@@ -27,10 +28,10 @@ export function CallsDrawing({ data, share, size, verdict, onClick, clickOf }: P
   const { connections, options } = data;
   const [choice, choose] = useState<{ readonly index: number; readonly of: CallsPicture["trips"] }>();
   const [list, listSize] = useSize();
-  const playing = momentAt(data, share);
+  const playing = momentAt(data, share, !hasGoals(data));
   const index = share === 1 && choice?.of === data.trips ? choice.index : playing.index;
   const connection = connections[index];
-  const journey = journeyAt(data, index, share === 1);
+  const journey = journeyAt(data, index, playing.isLast);
   const room = size.height - (listSize?.height ?? 0);
   const scale = scaleFor(data, size.width, room);
   const width = Math.round(size.width / scale);
@@ -54,7 +55,9 @@ export function CallsDrawing({ data, share, size, verdict, onClick, clickOf }: P
                 key={position}
                 type="button"
                 aria-pressed={position === index}
-                data-state={share < 1 && position >= index ? undefined : stateOf(one)}
+                data-state={
+                  share < 1 && (playing.isLast ? position === index : position >= index) ? undefined : stateOf(one)
+                }
                 onClick={() => choose({ index: position, of: data.trips })}
               >
                 {tabOf(one)}
@@ -84,16 +87,6 @@ function ownVerdictOf({ isSolved }: CallsPicture): Verdict | undefined {
 function scaleFor({ places, options }: CallsPicture, width: number, room: number): number {
   const at = (scale: number): number => Math.min(1, room / layOut(places, options, width / scale).height);
   return Math.min(at(1), at(at(1)));
-}
-
-function momentAt(data: CallsPicture, share: number): CallsMoment {
-  const durations = durationsOf(data);
-  let left = share * durations.reduce((sum, millis) => sum + millis, 0);
-  for (const [index, millis] of durations.entries()) {
-    if (share < 1 && left < millis) return { index, share: left / millis };
-    left -= millis;
-  }
-  return { index: data.shownAtEnd, share: 1 };
 }
 
 function tabOf({ label, suffix }: Connection): string {
