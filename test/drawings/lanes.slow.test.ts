@@ -42,7 +42,7 @@ test.each([
   ["pace-of-a-rollout", {}, { fewestReady: 3, mostPods: 4, lost: 0 }, "One at a time"],
   ["pace-of-a-rollout", { pace: "surge" }, { fewestReady: 3, mostPods: 5, lost: 0 }, "more room"],
   ["pace-of-a-rollout", { pace: "unavailable" }, { fewestReady: 2, mostPods: 4, lost: 0 }, "only 2 Pods ready"],
-  ["connection-outlasts-the-hook", {}, { killed: false }, "cut off"],
+  ["connection-outlasts-the-hook", {}, { killed: false }, "in progress at the exit"],
   ["connection-outlasts-the-hook", { mode: "close-connections" }, { lost: 0 }, "No request fails"],
   ["leaving-pod", {}, { lost: 14 }, "14 requests fail"],
   ["leaving-pod", { lag: 500 }, { lost: 2 }, "Hardly any"],

@@ -23,7 +23,7 @@ const press =
 /** The page, the first result, and the changes that lead to another. */
 const CASES: readonly (readonly [string, string, readonly Change[], string])[] = [
   ["explore/stop-a-component", "cannot connect", [press("Stop Scheduler")], "stays Pending"],
-  ["termination", "requests fail", [choose("Quiet")], "Hardly any fail"],
+  ["termination", "requests fail", [choose("0.5 s")], "Hardly any fail"],
 ];
 
 async function reach(page: Page): Promise<Locator> {

@@ -24,25 +24,25 @@ meta.description:
   linted: nikwot
   text: Service 仍把请求发给已删除的 Pod，这些请求都被挡了回来。
 (top)/explorable1.controls.lag.label:
-  source: qf2r04
-  linted: ncy7q9
-  text: 集群状态
+  source: msrxfo
+  linted: xm5eez
+  text: 规则多久后移除
 (top)/explorable1.controls.lag.options.0.label:
-  source: dphm6s
-  linted: 72l1e2
-  text: 繁忙
+  source: b29epx
+  linted: yf4ni5
+  text: 3.5 秒
 (top)/explorable1.controls.lag.options.1.label:
-  source: ye1577
-  linted: gokbt9
-  text: 空闲
+  source: vutqzx
+  linted: 2xakj9
+  text: 0.5 秒
 (top)/explorable1.results.0.text:
-  source: 8fgdxc
-  linted: j7xauo
-  text: '**<<lost>> 个请求失败了**。应用已经退出，流量却还在涌来。'
+  source: appp5h
+  linted: 5jmnhu
+  text: '**<<lost>> 个请求失败了**。应用退出之后，它们仍被转发给了这个 Pod。'
 (top)/explorable1.results.1.text:
-  source: 6pvpfs
-  linted: jqg9cw
-  text: '**几乎没有请求失败**，所以在测试集群里很难发现这个问题。'
+  source: urefi8
+  linted: w32fv4
+  text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
   source: sfkvf4
   linted: czyj0b
@@ -61,9 +61,9 @@ one-deletion-starts-two-independent-sequences/explorable1.title:
   linted: kehwia
   text: 信号抢先一步
 one-deletion-starts-two-independent-sequences/explorable1.caption:
-  source: xpyqds
-  linted: dq8qk8
-  text: 单看被删除的这个 Pod。每个表情代表一个在删除之后到达的请求。
+  source: anu4d3
+  linted: 6x8ng9
+  text: 单看一个被删除的 Pod。每个表情代表一个在删除之后到达的请求。
 one-deletion-starts-two-independent-sequences/explorable1.alt:
   source: 10m0qr
   linted: j1wtyc
@@ -280,9 +280,9 @@ rolling-out-without-losing-requests/explorable1.title:
   linted: dm5hkp
   text: 滚动更新时，Pod 轮流退出
 rolling-out-without-losing-requests/explorable1.caption:
-  source: uxjuoa
-  linted: ly73pv
-  text: 再来看全部三个 Pod。每一列画的是该时刻正在启动或已经就绪的 Pod。
+  source: 43x9t0
+  linted: rh2n36
+  text: 每一列是正在启动和已经就绪的 Pod。旧 Pod 退出前有 preStop 等待，所以没有请求失败。
 rolling-out-without-losing-requests/explorable1.alt:
   source: wa4dc6
   linted: d7nl1b
@@ -343,9 +343,9 @@ kept-connections/explorable1.pictures.0.rows.0.label:
   linted: epngmi
   text: 流量
 kept-connections/explorable1.results.0.text:
-  source: rnb0q0
-  linted: e0a7nv
-  text: '**退出时有 <<lost>> 个请求被中断**。只要应用不关闭连接，请求就会不断到来。'
+  source: xnpypy
+  linted: 6ltoh7
+  text: '**退出时还有 <<lost>> 个请求没处理完，它们都失败了**。这些请求来自一直没有关闭的连接。'
 kept-connections/explorable1.results.1.text:
   source: xkabs7
   linted: ndj61i

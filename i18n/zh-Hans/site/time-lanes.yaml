@@ -11,9 +11,9 @@ applicationListens:
   linted: 8vqwas
   text: 应用在监听
 routed:
-  source: rhnbwv
-  linted: g7t90t
-  text: 转发到这里
+  source: m1fr50
+  linted: g88fit
+  text: 转发中
 requestsLost:
   source: evza42
   linted: 18mpng
@@ -62,6 +62,10 @@ hook:
   source: agn8dm
   linted: 4nj7ny
   text: preStop 钩子
+inHook:
+  source: a3dcqf
+  linted: r2k4zr
+  text: Pod 执行 preStop
 starting:
   source: nhhg6o
   linted: 6wptx0
@@ -418,10 +422,10 @@ ordersSaved:
   source: 6cgzp7
   linted: snua4j
   text: 订单已保存
-ordersUnsaved:
-  source: yuraq1
-  linted: iukk28
-  text: 订单未保存
+orders:
+  source: z1kb3i
+  linted: km9pri
+  text: 订单
 ordersLost:
   source: qwqmn6
   linted: drixo7
@@ -442,6 +446,10 @@ readyMin:
   source: ko97hc
   linted: gt3w6f
   text: 保持 {value} 个就绪
+rollout:
+  source: l216mw
+  linted: yzohlo
+  text: 滚动更新
 replacedIn:
   source: 3e3htk
   linted: 94oo2v

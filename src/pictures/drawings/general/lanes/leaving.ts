@@ -90,7 +90,9 @@ function processBars(
 ): readonly LaneBar[] {
   const serving: LaneBar = { from: window.from, to: 0, tone: "good", text: { key: "serving" } };
   const outlastsAxis = sigtermAt > window.to;
-  const hook: LaneBar = { from: 0, to: sigtermAt, tone: "good", text: { key: outlastsAxis ? "longPause" : "pauseOf" } };
+  // The bar names its whole length while it still grows.
+  const pause = { key: outlastsAxis ? "longPause" : "pauseOf", value: Math.round(sigtermAt / 1000) } as const;
+  const hook: LaneBar = { from: 0, to: sigtermAt, tone: "good", text: pause };
   const afterSigterm = { from: sigtermAt, to: exitAt, endsWell: hasCheckMark ? true : undefined };
   // If the signal never reached the application, it does not shut down, so there is no time at which it would be done.
   if (workDoneAt === undefined) return [serving, hook, { ...afterSigterm, tone: "wait", text: { key: "notSignaled" } }];

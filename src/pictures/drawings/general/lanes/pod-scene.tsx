@@ -1,6 +1,7 @@
 // A handover's Pod as a shop, between its customers and the orders that its shutdown saves.
 import type { ComponentProps, ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
+import { clamp } from "../../../views/geometry.ts";
 import { Expression, Face, type Mood } from "../../kit/cluster/face.tsx";
 import { during, mix } from "../../kit/layout/motion.ts";
 import { placeAt, Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
@@ -13,7 +14,9 @@ const ROWS = { middle: 60, floor: 110 };
 const CAPTION = { height: 26, drop: 11, stateFromScale: 0.7 };
 const POD = { radius: 40, face: 25, shell: 52, room: 66 };
 const CROWD_HEIGHT = 100;
-const CABLES = { room: 100, gap: 10, rows: [46, 60, 74], plug: 3, snap: 16, captionY: 12 };
+/** The count of failures keeps this far from the crowd's end, where the Pod's caption may begin. */
+const COUNT_INSET = 45;
+const CABLES = { room: 100, gap: 10, rows: [46, 60, 74], plug: 3, snap: 16, captionY: 3 };
 const CABLE_INKS = { connectionsOpen: INK.act, connectionsClosed: INK.quiet, connectionsCut: INK.bad };
 const ORDERS = { pitchMax: 44, rowPitch: 50 };
 /** How long a customer takes to arrive, the signal to strike, or an order to catch fire. */
@@ -56,6 +59,7 @@ export function PodScene({ height, ...rest }: Omit<Props, "scale"> & { readonly 
         const crowdEnd = x - POD.room - (props.story.connections === undefined ? 0 : CABLES.room);
         return (
           <g transform={`scale(${props.scale})`}>
+            <path d={`M0 ${(height - 1) / props.scale}H${width}`} stroke="var(--line)" strokeWidth={1} />
             <Crowd {...props} left={4} right={crowdEnd} />
             <Connections {...props} left={crowdEnd + CABLES.gap} right={x - POD.radius} />
             <g transform={placeAt({ x, y: ROWS.middle }, 1)}>
@@ -95,16 +99,29 @@ function Crowd({ story: { customers, connections, lost }, now, isMet, scale, lef
   const lostSoFar = lost - customers.filter(({ at, isOk }) => !isOk && at > now).length;
   const served = isMet ? "delighted" : "happy";
   const calm = customers.length === 0 ? timeLanesText.noRequests() : timeLanesText.requests();
+  const xOf = (index: number): number => middle + (Math.floor(index / rows) - (columns - 1) / 2) * pitch;
+  const failedXs = customers.flatMap(({ isOk }, index) => (isOk ? [] : [xOf(index)]));
+  const belowFailed = ((failedXs[0] ?? middle) + (failedXs.at(-1) ?? middle)) / 2;
+  const countX = clamp(
+    belowFailed,
+    middle,
+    Math.max(middle, connections === undefined ? right - COUNT_INSET / scale : right),
+  );
   return (
     <>
       {customers.map(({ at, isOk }, index) => {
         const outcome = isOk ? served : "angry";
         const hop = 8 * Math.sin(Math.PI * during(now, at - MOVE_MILLIS, at));
-        const x = middle + (Math.floor(index / rows) - (columns - 1) / 2) * pitch;
         const y = ROWS.middle + ((index % rows) - (rows - 1) / 2) * pitch - hop;
-        return <Face key={index} x={x} y={y} radius={pitch * 0.44} mood={now < at ? "waiting" : outcome} />;
+        return <Face key={index} x={xOf(index)} y={y} radius={pitch * 0.44} mood={now < at ? "waiting" : outcome} />;
       })}
-      <Caption x={middle} y={ROWS.floor} scale={scale} font="bold" ink={lostSoFar > 0 ? INK.bad : INK.plain}>
+      <Caption
+        x={lostSoFar > 0 ? countX : middle}
+        y={ROWS.floor}
+        scale={scale}
+        font="bold"
+        ink={lostSoFar > 0 ? INK.bad : INK.plain}
+      >
         {lostSoFar > 0 ? timeLanesText.failed({ value: lostSoFar }) : calm}
       </Caption>
     </>
@@ -180,7 +197,7 @@ function Keeper({ story: { states, isNew, lost }, now, isMet, scale }: Props): R
         opacity={Number(scale >= CAPTION.stateFromScale)}
         ink={isKilled ? INK.bad : INK.quiet}
       >
-        {timeLanesText[state]()}
+        {timeLanesText[state === "hook" ? "inHook" : state]()}
       </Caption>
     </>
   );
@@ -191,7 +208,7 @@ function moodOf(state: StoryPodState, hasOverslept: boolean): Mood {
 }
 
 /** SIGTERM disappears into the Pod, or sticks in the program that wraps it. */
-function Signal({ story: { wrapper, sigtermAt = Infinity }, now, scale }: Props): ReactNode {
+function Signal({ story: { wrapper, customers, sigtermAt = Infinity }, now, scale }: Props): ReactNode {
   const strike = during(now, sigtermAt - MOVE_MILLIS, sigtermAt);
   const shift = mix(POD.shell, wrapper === undefined ? 0 : POD.radius, strike);
   const isShown = strike > 0 && (strike < 1 || wrapper !== undefined);
@@ -205,6 +222,11 @@ function Signal({ story: { wrapper, sigtermAt = Infinity }, now, scale }: Props)
             <Label x={0} y={0} font="bold" ink={INK.wait}>
               {wrapper}
             </Label>
+            {customers === undefined ? (
+              <Label x={-18} y={0} anchor="end" font="bold" ink={INK.wait}>
+                PID 1
+              </Label>
+            ) : null}
           </g>
         </>
       )}
@@ -221,7 +243,7 @@ function Orders({ story: { orders }, now, scale, left, right }: PartProps): Reac
   const pitch = Math.min(ORDERS.pitchMax, (right - left) / columns);
   const middle = (left + right) / 2;
   const destroyed = orders.filter(({ at, isOk }) => !isOk && at <= now).length;
-  const calm = orders.every(({ at }) => at <= now) ? timeLanesText.ordersSaved() : timeLanesText.ordersUnsaved();
+  const calm = orders.every(({ at }) => at <= now) ? timeLanesText.ordersSaved() : timeLanesText.orders();
   return (
     <>
       {orders.map(({ at, isOk }, index) => {

@@ -230,6 +230,15 @@ function Result({ data, rollout, now }: Props): ReactNode {
           align={0}
         />
       ) : null}
+      {isDone && top === TOP.full ? (
+        <Label
+          x={width - 4}
+          y={top - LABEL_LIFT - LINE_PITCH}
+          text={timeLanesText.rollout()}
+          tone={isMet ? "good" : undefined}
+          align={1}
+        />
+      ) : null}
       {isDone ? (
         <Label x={width - 4} y={top - LABEL_LIFT} text={text} tone={isMet ? "good" : undefined} align={1} />
       ) : null}
