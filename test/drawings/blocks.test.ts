@@ -9,6 +9,7 @@ test.each([
   ["pod-cidrs", {}, { blocks: 4, podsPerNode: 253, unassigned: 2 }],
   ["pod-cidrs", { prefix: 24, mask: 27 }, { blocks: 8, podsPerNode: 29, unassigned: 0 }],
   ["one-digit", {}, { lost: 1 }],
+  ["three-private-blocks", {}, { lost: 1, route: "10.244.0.0/24" }],
   ["one-digit", { address: "10.245.0.80" }, { lost: 0 }],
   ["longest-prefix-wins", {}, { route: "10.244.0.0/24" }],
   ["longest-prefix-wins", { address: "10.244.1.80" }, { route: "10.244.1.0/24" }],

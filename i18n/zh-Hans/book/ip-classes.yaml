@@ -157,9 +157,9 @@ routes-where-a-packet-goes-next/explorable1.title:
   linted: 0a7084
   text: 数据包走前缀最长的那条路由
 routes-where-a-packet-goes-next/explorable1.caption:
-  source: 4i4mr5
-  linted: 6k2st9
-  text: '`worker-1` 的每条路由都画在它覆盖的地址范围上，前缀越长越靠上。'
+  source: vb13tu
+  linted: ot5lt2
+  text: 图中是节点的路由，前缀越长越靠上。`default` 通向路由器，`dev cni0` 通向本节点的 Pod。
 routes-where-a-packet-goes-next/explorable1.alt:
   source: ejytz2
   linted: 4ehd03
@@ -202,9 +202,9 @@ plan-a-clusters-addresses/explorable1.title:
   linted: jygini
   text: 前缀更长的路由帮得了节点，却帮不了它的 Pod
 plan-a-clusters-addresses/explorable1.caption:
-  source: n10f1f
-  linted: 9uq5eo
-  text: 每个发送方都有自己的路由。只有给数据库换个地址，节点和 Pod 才都能访问它。
+  source: f5tpvd
+  linted: h4sgqb
+  text: 每个发送方都有自己的路由。`dev` 表示直接在自己的链路上找这个地址。
 plan-a-clusters-addresses/explorable1.alt:
   source: l2wpww
   linted: c2ngxd
@@ -245,9 +245,9 @@ special-addresses/explorable1.title:
   linted: ooh8oj
   text: 空闲的网段未必能用，因为有些地址走不远
 special-addresses/explorable1.caption:
-  source: 0nxnx4
-  linted: 0h2gvo
-  text: '`worker-1` 向三种地址发 ping。图钉标出了它们在整个地址空间中的位置。'
+  source: 1v6wlo
+  linted: ez1z2o
+  text: '`worker-1` 向三种地址发 ping。主机下方的线标出了每个 ping 能走多远。'
 special-addresses/explorable1.alt:
   source: fo6tdm
   linted: qbtflk
@@ -329,17 +329,17 @@ private-addresses/explorable1.title:
   linted: 262kxo
   text: 集群和办公网都从这三个私有网段里取地址
 private-addresses/explorable1.caption:
-  source: 5n47a9
-  linted: gqusqy
-  text: 每个网段都只占地址空间的一小块，图中是放大后的样子。
+  source: hy2ev9
+  linted: vr00fu
+  text: 路由器左边是集群，右边是办公网。这里的数据库用的还是旧地址。
 private-addresses/explorable1.alt:
-  source: ic0ord
-  linted: ajngp6
-  text: Pod web 和数据库都在 10.0.0.0/8 里，连着 VPN 的笔记本电脑在 172.16.0.0/12 里，打印机在 192.168.0.0/16 里。
+  source: bydc5a
+  linted: 7achfu
+  text: Pod web 和数据库在 10.0.0.0/8 里的同一个位置，所以 ping 丢失了。连着 VPN 的笔记本电脑在 172.16.0.0/12 里，打印机在 192.168.0.0/16 里。
 private-addresses/explorable1.results.0.text:
-  source: pmdbx8
-  linted: o2hovl
-  text: '**谁都可以用，所以两个网络可能选中同一段**。我们的集群和办公网都在用 `10.0.0.0/8`。'
+  source: 8busm7
+  linted: kbc18w
+  text: '**谁都可以用，所以两个网络可能选中同一段**。我们的集群和办公网都选了 `10.244.0.x`。'
 read-the-error:
   source: q93sgq
   linted: bous4o
@@ -448,9 +448,9 @@ where-does-a-block-end/explorable1.pictures.0.steps.1.label:
   linted: g3tyvm
   text: 新建了 Service
 where-does-a-block-end/explorable1.results.0.text:
-  source: um7prb
-  linted: qoxjqa
-  text: '**发给仓库的请求被 Service 截走了**，`web` 却看不到任何报错。'
+  source: vpf14c
+  linted: w8rvgl
+  text: '**响应的是 Service，而不是仓库**，所以 `web` 看不到任何报错。'
 the-node-that-gets-no-pod-cidr:
   source: wgam87
   linted: tucbo0
@@ -475,9 +475,9 @@ the-node-that-gets-no-pod-cidr/explorable1.title:
   linted: 9qgg02
   text: 规划网段：不与任何网络重叠，每个节点都有一个 /24
 the-node-that-gets-no-pod-cidr/explorable1.caption:
-  source: 2z7mc9
-  linted: dcsv98
-  text: 标尺上是已被占用的网络，下面的格子是五个节点的 Pod CIDR。
+  source: h2lwds
+  linted: b8rnpm
+  text: 起初，集群的网段与仓库和办公网的网络重叠，随后换到了别处。
 the-node-that-gets-no-pod-cidr/explorable1.alt:
   source: asf84t
   linted: my0383

@@ -134,6 +134,10 @@ firstNumber:
   source: k89z95
   linted: kw7kf9
   text: 第一段的二进制位
+lastNumber:
+  source: aa3di4
+  linted: e66spd
+  text: 最后一段的二进制位
 bit:
   source: w7oia4
   linted: p7eetc

@@ -95,10 +95,23 @@ export function BitRow(props: Props): ReactNode {
           </Label>
           <g fontSize={Math.min(DIGIT_SIZE, (7 * pitch) / (address.text.length + 2))}>
             <Label x={edgeOf(8) + 2 * GAP} y={y + height / 2 + 1} anchor="start" font="code" ink={INK.plain}>
-              {`= ${address.text}`}
+              {`= ${octets[0]}`}
+              <tspan opacity={0.55}>{`.${octets.slice(1).join(".")}`}</tspan>
             </Label>
           </g>
         </>
+      )}
+      {opened === 3 && slider === undefined && (
+        <g color={INK.quiet}>
+          <path
+            d={`M${edgeOf(24) + GAP} ${y + height + 1}v${GAP}H${edgeOf(32) - GAP}v${-GAP}`}
+            fill="none"
+            stroke="currentColor"
+          />
+          <Label x={edgeOf(28)} y={y + height + LABEL_DISTANCE + GAP}>
+            {addressMapText.lastNumber()}
+          </Label>
+        </g>
       )}
       {slider && (
         <Grip

@@ -28,6 +28,7 @@ interface Props {
   readonly share: number;
   readonly goals: readonly Goal[];
   readonly isWon: boolean;
+  readonly hasSteps: boolean;
 }
 
 export interface PlacedHost extends Host, Point {
@@ -36,36 +37,42 @@ export interface PlacedHost extends Host, Point {
   readonly lines: readonly string[];
 }
 
-export function CableScene({ cable, box, blocks, ranges, share, goals, isWon }: Props): ReactNode {
-  const { hosts, router } = placeHosts(cable.hosts, box, goals);
+export function CableScene({ cable, box, blocks, ranges, share, goals, isWon, hasSteps }: Props): ReactNode {
+  const placed = placeHosts(cable.hosts, box, goals);
+  const { hosts, router } = placed;
   const [sender] = hosts;
   if (sender === undefined) return null;
   const travel = progress(share, 0, REVEAL);
   const onCable = (x: number): Point => ({ x, y: CABLE.y });
   const pathTo = (...points: readonly Point[]): readonly Point[] => [sender, onCable(sender.x), ...points];
-  const endOf = (name: string): number => {
-    const service = hosts.find((host) => host.icon === "service" && host.name === name);
-    if (service !== undefined) return service.x;
-    if (name === sender.name) return sender.x + (sender.icon === "screen" ? sender.room / 2 : 0);
-    return hosts.find((host) => host.name === name)?.x ?? router.x - ROUTER_REACH;
-  };
+  // A cluster's Pods, Services and nodes share no link.
+  const hasCable = !ranges.some(({ kind }) => kind === "nodes");
   const moods = moodsOf(cable, isWon ? "met" : goals.length > 0 ? "open" : undefined);
-  // A call that the task wants a Service to catch arrives there.
-  const catchers = hosts.filter(({ icon, name }) => isWon && icon === "service" && cable.losses.includes(name));
+  // A call arrives at a host that refuses it, and at a Service that the task or a figure wants to catch it.
+  const catchers = hosts.filter(
+    ({ icon, name, isFar }) =>
+      cable.losses.includes(name) && (icon === "service" ? isWon || hasSteps : isFar && cable.error !== undefined),
+  );
   const losses = cable.losses.filter((name) => !catchers.some((host) => host.name === name));
   const moodOf = (index: number): Mood => {
     if (sender.address === undefined) return index === 0 ? "dead" : "waiting";
-    return travel < 1 ? "waiting" : (moods[index] ?? "waiting");
+    if (travel < 1) return "waiting";
+    const catcher = catchers.find((host) => host === hosts[index]);
+    if (catcher !== undefined) return catcher.icon === "service" ? "delighted" : "angry";
+    return moods[index] ?? "waiting";
   };
   return (
     <>
-      {[...hosts, router].map((end) => (
+      {(hasCable ? [...hosts, router] : []).map((end) => (
         <Cable key={end.x} points={[onCable(sender.x), onCable(end.x), end]} width={CABLE.width} />
       ))}
       {losses.map((name) => (
         <Packets
           key={name}
-          points={pathTo(onCable(endOf(name))).map(({ x, y }) => ({ x: x - CABLE.lostLane, y: y - CABLE.lostLane }))}
+          points={pathTo(onCable(endOf(name, placed))).map(({ x, y }) => ({
+            x: x - CABLE.lostLane,
+            y: y - CABLE.lostLane,
+          }))}
           share={travel}
           isLost
           isHarmless={moods.includes("asleep") && !moods.includes("dead")}
@@ -78,10 +85,14 @@ export function CableScene({ cable, box, blocks, ranges, share, goals, isWon }: 
           ),
       )}
       {cable.isLoop && <Packets points={loopAt(sender)} share={travel} />}
-      <Icon kind="router" {...router} ink={INK.quiet} />
-      <Label x={router.x} y={CABLE.labelY} ink={INK.quiet}>
-        {addressMapText.router()}
-      </Label>
+      {hasCable && (
+        <>
+          <Icon kind="router" {...router} ink={INK.quiet} />
+          <Label x={router.x} y={CABLE.labelY} ink={INK.quiet}>
+            {addressMapText.router()}
+          </Label>
+        </>
+      )}
       {cable.capacity && (
         <Label
           x={box.x + box.width}
@@ -109,6 +120,15 @@ export function CableScene({ cable, box, blocks, ranges, share, goals, isWon }: 
       ))}
     </>
   );
+}
+
+/** Where on the cable the packets end that were lost at a machine. */
+export function endOf(name: string, { hosts, router }: ReturnType<typeof placeHosts>): number {
+  const [sender] = hosts;
+  const service = hosts.find((host) => host.icon === "service" && host.name === name);
+  if (service !== undefined) return service.x;
+  if (name === sender?.name) return sender.x + (sender.icon === "screen" ? sender.room / 2 : 0);
+  return hosts.find((host) => host.name === name)?.x ?? router.x - ROUTER_REACH;
 }
 
 /** A way that leaves a host on its right, and returns to it. */

@@ -17,7 +17,7 @@ const HostGoals = lazy(async () => ({ default: (await import("./level-parts.tsx"
 
 export function Drawing(props: DrawingProps<AddressMap, Pick<AddressMapOptions, "steps">>): ReactNode {
   const { data, options, size } = props;
-  if (data.earlier === undefined) return <OneMap {...props} options={{}} />;
+  if (data.earlier === undefined) return <OneMap {...props} />;
   const maps = [...data.earlier, data];
   const steps = maps.map((map, index) => ({ label: options.steps?.[index]?.label ?? "", ...outcomeOf(map) }));
   const playing = stepAt(maps.length, props.share);
@@ -34,8 +34,7 @@ export function Drawing(props: DrawingProps<AddressMap, Pick<AddressMapOptions, 
       </Svg>
       <OneMap
         {...props}
-        data={shown}
-        options={{}}
+        data={{ ...shown, earlier: maps.slice(0, playing.index) }}
         share={share * REVEAL}
         size={{ ...size, height: size.height - height }}
       />
@@ -43,13 +42,13 @@ export function Drawing(props: DrawingProps<AddressMap, Pick<AddressMapOptions, 
   );
 }
 
-function OneMap(props: DrawingProps<AddressMap>): ReactNode {
+function OneMap(props: DrawingProps<AddressMap, Pick<AddressMapOptions, "steps">>): ReactNode {
   const { data, size, share, verdict } = props;
   const { scene, bits, goals } = data;
   const isWon = verdict?.isSolved === true;
-  const { blocks, classes, scene: box } = layOut(data, size);
+  const { blocks, classes, plan, reaches, scene: box } = layOut(data, size);
   const levelParts =
-    scene.kind !== "cable" || scene.groups.length > 0 || bits !== undefined || data.plan ? (
+    scene.kind !== "cable" || scene.groups.length > 0 || bits !== undefined || plan || reaches ? (
       <LevelParts {...props} />
     ) : undefined;
   return (
@@ -59,7 +58,7 @@ function OneMap(props: DrawingProps<AddressMap>): ReactNode {
       style={isWon ? WON_STYLE : undefined}
     >
       <Svg className="drawing-sheet" {...size} controls={levelParts} isNarrow aria-hidden>
-        {goals.length > 0 && <HostGoals {...props} />}
+        {goals.length > 0 && <HostGoals {...props} options={{}} />}
         {classes && <ClassBar box={classes} blocks={blocks} map={data} />}
         {blocks.map((block) => (
           <Ruler key={block.cidr} block={block} map={data} />
@@ -73,6 +72,7 @@ function OneMap(props: DrawingProps<AddressMap>): ReactNode {
             share={share}
             goals={goals}
             isWon={isWon}
+            hasSteps={data.earlier !== undefined}
           />
         )}
       </Svg>

@@ -20,6 +20,7 @@ interface Layout {
   readonly groups: Box | undefined;
   readonly plan: Box | undefined;
   readonly bits: Box | undefined;
+  readonly reaches: Box | undefined;
 }
 
 const MARGIN = 8;
@@ -40,11 +41,12 @@ const TIERS = {
   plan: { above: 30, height: 24, below: 22 },
   planWithGoals: { above: 46, height: 24, below: 24 },
   bits: { above: 22, height: 34, below: 24 },
+  reaches: { above: 6, height: 111, below: 0 },
 } as const;
 
 type Tier = (typeof TIERS)[keyof typeof TIERS];
 /** The rows that a picture has. */
-type Tiers = Readonly<Record<"groups" | "zoom" | "classes" | "plan" | "bits", Tier | undefined>>;
+type Tiers = Readonly<Record<"groups" | "zoom" | "classes" | "plan" | "bits" | "reaches", Tier | undefined>>;
 
 export function layOut(map: AddressMap, size: Size): Layout {
   const width = size.width - 2 * MARGIN;
@@ -62,8 +64,9 @@ export function layOut(map: AddressMap, size: Size): Layout {
   const classes = placeNext(tiers.classes);
   const plan = placeNext(tiers.plan);
   const bits = placeNext(tiers.bits);
+  const reaches = placeNext(tiers.reaches);
   const blocks = ruler === undefined ? [] : placeBlocks(map, ruler, tiers.zoom);
-  return { scene: { x: MARGIN, y: 0, width, height: sceneHeight }, blocks, groups, classes, plan, bits };
+  return { scene: { x: MARGIN, y: 0, width, height: sceneHeight }, blocks, groups, classes, plan, bits, reaches };
 }
 
 /** Chooses the rows below the scene. The magnified blocks and the classes appear only if there is room for them. */
@@ -72,16 +75,24 @@ function chooseTiers(map: AddressMap, height: number): Tiers {
   const hasZoom = map.zoom.length > 0;
   const bits = map.bits === undefined ? undefined : TIERS.bits;
   const groups = scene.kind === "cable" && scene.groups.length > 0 ? TIERS.groups : undefined;
-  const plan = map.plan && (map.goals.length > 0 ? TIERS.planWithGoals : TIERS.plan);
+  const hasSteps = map.earlier !== undefined;
+  const plan = hasSteps ? undefined : map.plan && (map.goals.length > 0 ? TIERS.planWithGoals : TIERS.plan);
+  const reaches = hasSteps && scene.kind === "cable" && !hasZoom ? TIERS.reaches : undefined;
   const room = height - heightMinOf(scene) - heightOf(bits) - heightOf(groups) - heightOf(plan);
-  const hasTable = map.ranges.some(({ kind }) => kind === "entry");
+  const hasTable = isPlanOnRuler(map) || map.ranges.some(({ kind }) => kind === "entry");
   const zoom = hasZoom ? (hasTable ? TIERS.table : chooseZoomTier({ bits, plan }, room)) : undefined;
   const omitsClasses =
     (hasZoom && bits !== undefined) ||
-    plan !== undefined ||
+    (map.plan ?? reaches) !== undefined ||
     map.ranges.some(({ kind }) => kind === "entry" || kind === "nodes");
   const classTier = scene.kind === "listener" ? TIERS.landmarks : TIERS.classes;
-  return { groups, zoom, classes: omitsClasses ? undefined : ifItFits(classTier, room - heightOf(zoom)), plan, bits };
+  const classes = omitsClasses ? undefined : ifItFits(classTier, room - heightOf(zoom));
+  return { groups, zoom, classes, plan, bits, reaches };
+}
+
+/** In a figure with steps, a plan has no row of its own, and its ranges have their names on the ruler. */
+export function isPlanOnRuler({ plan, earlier }: AddressMap): boolean {
+  return plan !== undefined && earlier !== undefined;
 }
 
 /** The magnified blocks have a caption if it fits and no bits follow. Above bits or a plan, they can do without it. */

@@ -8,16 +8,18 @@ import { GoalMark, markGoals } from "./goals.tsx";
 import { GroupBands } from "./group-bands.tsx";
 import { layOut } from "./layout.ts";
 import { Landmarks, ListenerScene } from "./listener-scene.tsx";
-import type { AddressMap, Goal } from "./model.ts";
+import { type AddressMap, type AddressMapOptions, type Goal, REVEAL } from "./model.ts";
 import { PlanRow } from "./plan-row.tsx";
+import { Reaches } from "./reaches.tsx";
 
 const INSET = 2;
 const HOST_WIDTH_MAX = 156;
 
-export function LevelParts(props: DrawingProps<AddressMap>): ReactNode {
+export function LevelParts(props: DrawingProps<AddressMap, Pick<AddressMapOptions, "steps">>): ReactNode {
   const { data, size, share } = props;
   const { scene, subject } = data;
-  const { classes, groups, plan, bits, scene: box } = layOut(data, size);
+  const { classes, groups, plan, bits, reaches, scene: box } = layOut(data, size);
+  const played = [...(data.earlier ?? []), ...(share >= REVEAL ? [data] : [])];
   const goals = markGoals(props);
   return (
     <>
@@ -28,7 +30,15 @@ export function LevelParts(props: DrawingProps<AddressMap>): ReactNode {
       {scene.kind === "listener" && classes && <Landmarks listener={scene} bound={subject} box={classes} />}
       {scene.kind === "cable" && groups && <GroupBands cable={scene} pinged={subject?.text} box={groups} />}
       {plan && data.plan && <PlanRow plan={data.plan} ranges={data.ranges} box={plan} goals={goals} />}
-      {bits && subject && <BitRow {...props} box={bits} address={subject} />}
+      {reaches && (
+        <Reaches
+          cables={played.map((map) => map.scene).filter((one) => one.kind === "cable")}
+          labels={props.options.steps?.map(({ label }) => label) ?? []}
+          scene={box}
+          box={reaches}
+        />
+      )}
+      {bits && subject && <BitRow {...props} options={{}} box={bits} address={subject} />}
     </>
   );
 }

@@ -21,5 +21,6 @@ export function moodsOf(cable: Cable, goals?: "open" | "met"): readonly Mood[] {
     .slice(1)
     .some(({ state }, index) => state === "silent" && others[index] !== "asleep");
   const hasFault = goals === "open" || isCramped(cable) || isUnanswered || others.includes("angry");
-  return [hasFault ? "waiting" : "delighted", ...others];
+  const isIdle = goals === undefined && !cable.isLoop && cable.hosts.every(({ state }) => state === "idle");
+  return [hasFault || isIdle ? "waiting" : "delighted", ...others];
 }

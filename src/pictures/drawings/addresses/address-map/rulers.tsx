@@ -6,7 +6,7 @@ import { widthOf } from "../../kit/layout/fit.ts";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { ALL_ADDRESSES, classAt, CLASSES, includes, isRoute, octetsOf, overlapsAnother } from "./addresses.ts";
-import { type PlacedBlock, placeEntries, xOf } from "./layout.ts";
+import { isPlanOnRuler, type PlacedBlock, placeEntries, xOf } from "./layout.ts";
 import type { AddressMap, Range } from "./model.ts";
 
 /** Distances below a bar. */
@@ -111,7 +111,7 @@ export function Ruler({ block, map }: { readonly block: PlacedBlock; readonly ma
   const labelAt = (position: number): string =>
     octets === 4 ? String(position % 256) : octetsOf(position).slice(0, octets).join(".");
   const room = width / (widthOf(labelAt(first + size - 1), "code") + TICK_GAP);
-  const ticks = clamp(2 ** Math.floor(Math.log2(room)), 2, cells);
+  const ticks = clamp(2 ** Math.floor(Math.log2(room)), 2, isPlanOnRuler(map) ? 2 : cells);
   const lines = Array.from({ length: cells - 1 }, (_, index) => `M${x + ((index + 1) * width) / cells} ${y}v${height}`);
   return (
     <>
@@ -148,7 +148,12 @@ function Entry({ name, nextHop, block, x, y, width, height }: Range & Box & { re
   return (
     <g color={name === "default" ? INK.quiet : INK.act}>
       <rect className="sheet-tint" x={x} y={y} width={width} height={height - 1} rx={4} stroke="currentColor" />
-      <Text {...label} y={y + height / 2} text={[`${name} ${nextHop}`, name]} font="bold" />
+      <Text
+        {...label}
+        y={y + height / 2}
+        text={[`${name} ${nextHop}`, `${name.replace(/.*\//, "/")} ${nextHop}`, name]}
+        font="bold"
+      />
     </g>
   );
 }
@@ -160,7 +165,11 @@ function captionsOf(block: PlacedBlock, { ranges, hidesPrefixes, plan }: Address
   if (cidr === "169.254.0.0/16") return [addressMapText.linkLocal()];
   const own = ranges.find((range) => includes(block, range.first))?.kind;
   if (ranges.some(({ kind }) => kind === "nodes") && (own === "pods" || own === "services" || own === "nodes"))
-    return [`${addressMapText[`cidr.${own}`]()} ${cidr}`, addressMapText[`cidr.${own}`](), addressMapText[own]()];
+    return [
+      `${addressMapText[`cidr.${own}`]()} ${cidr}`,
+      own === "nodes" ? cidr : addressMapText[`cidr.${own}`](),
+      addressMapText[own](),
+    ];
   if (plan === undefined && ranges.some((range) => range.kind === "pods" && includes(block, range.first)))
     return [addressMapText.podRanges()];
   return prefixLength < 24 ? [] : [`${octetsOf(first).slice(0, 3).join(".")}.x`];
@@ -177,7 +186,10 @@ function endsOf({ first, size, prefixLength }: PlacedBlock): string {
 }
 
 export function inkOf(range: Range, ranges: readonly Range[]): string {
-  if (range.isPublic === true || overlapsAnother(range, ranges)) return INK.bad;
+  return range.isPublic === true || overlapsAnother(range, ranges) ? INK.bad : inkOfKind(range);
+}
+
+function inkOfKind(range: Range): string {
   if (range.kind.startsWith("services")) return "var(--sheet-teal)";
   return range.kind === "taken" || range.kind === "nodes" ? INK.quiet : INK.act;
 }
@@ -189,12 +201,14 @@ interface RangeProps {
 }
 
 /** The range that the learner sets has its name beside it, if that does not fit inside. Several such names could collide. */
-function RangeBar({ block, range, map: { ranges, plan } }: RangeProps): ReactNode {
+function RangeBar({ block, range, map }: RangeProps): ReactNode {
+  const { ranges, plan } = map;
   const x = xOf(block, range.first);
   const width = xOf(block, range.first + range.size) - x;
   if (width === 0) return null;
   const isTaken = range.kind === "taken";
-  const ink = inkOf(range, ranges);
+  const isPlanned = isPlanOnRuler(map) && !isTaken;
+  const ink = isPlanned ? inkOfKind(range) : inkOf(range, ranges);
   // A planned range leaves the name of the network below it readable.
   const height = plan === undefined || isTaken ? block.height : block.height / 2;
   const box = { x, y: block.y, width: Math.max(RANGE_WIDTH_MIN, width), height };
@@ -218,6 +232,16 @@ function RangeBar({ block, range, map: { ranges, plan } }: RangeProps): ReactNod
         fill={width < TINTED_WIDTH_MIN ? ink : `color-mix(in srgb, ${ink} 18%, var(--surface))`}
         stroke={`color-mix(in srgb, ${ink} 35%, var(--surface))`}
       />
+      {isPlanned && (
+        <Text
+          x={x + width / 2}
+          y={block.y + height / 2}
+          text={[`${name} ${octetsOf(range.first).join(".")}/${32 - Math.log2(range.size)}`, name]}
+          room={width}
+          font="bold"
+          ink={ink}
+        />
+      )}
       {isNamed && (
         <Text
           {...label}
