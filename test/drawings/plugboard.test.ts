@@ -251,6 +251,21 @@ test.each([
   );
 });
 
+test("each step of the opening figure adds one of the three repairs", () => {
+  expect(stepsOf("three-symptoms").map(({ pods }) => pods[0]?.has.veth)).toEqual([false, false, true, true]);
+  const repairs = stepsOf("three-symptoms").map(({ installation: { chain }, nodes }) => [
+    chain[0]?.exists,
+    chain[1]?.exists,
+    nodes.away.route !== undefined,
+  ]);
+  expect(repairs).toEqual([
+    [false, false, false],
+    [true, false, false],
+    [true, true, false],
+    [true, true, true],
+  ]);
+});
+
 test("only a crash leaks an address", () => {
   expect(stepsOf("a-file-outlives-its-pod").map(leaksOf)).toEqual([[], ["10.244.0.3"], ["10.244.0.3"]]);
   expect(stepsOf("a-file-outlives-its-pod", { end: "DEL" }).flatMap(leaksOf)).toEqual([]);

@@ -14,9 +14,9 @@ meta.description:
   linted: kb5vjp
   text: 一个节点，三种现象
 (top)/explorable1.caption:
-  source: cf8bt5
-  linted: zyz5d7
-  text: 新节点的 Pod 网络缺了三样东西。每修好一处，就会暴露出下一种故障现象。
+  source: y0oznj
+  linted: 24kcu5
+  text: 新节点 `worker-1` 还缺三样东西。每修好一处，就会暴露出下一种故障现象。
 (top)/explorable1.alt:
   source: 9qsv2c
   linted: kkg0e3
@@ -185,9 +185,9 @@ who-calls-whom/explorable1.alt:
   linted: hidgug
   text: kubelet 请 containerd 创建沙箱。缺少 bridge 时，调用就在这里失败。补上之后，bridge 创建 veth pair，host-local 选出地址，web 开始运行。
 who-calls-whom/explorable1.pictures.0.steps.0.label:
-  source: mda980
-  linted: fi94zg
-  text: 缺少 bridge
+  source: 9wq4fx
+  linted: saqt6m
+  text: 缺少一个插件
 who-calls-whom/explorable1.pictures.0.steps.1.label:
   source: 2i1aqt
   linted: bbsnnu
@@ -271,25 +271,25 @@ install-a-network-add-on-flannel/explorable1.title:
   linted: 6ac2kt
   text: 网络插件在每个节点上完成这些修复
 install-a-network-add-on-flannel/explorable1.caption:
-  source: 5jnxlj
-  linted: 5zrsdm
-  text: Flannel 在每个节点上运行一个 Agent，由它写入 conflist 并维护路由。
+  source: lwo32i
+  linted: wiv3i3
+  text: Flannel 在每个节点上运行一个 Agent。它的路由都经过它自己的网络接口 `flannel.1`。
 install-a-network-add-on-flannel/explorable1.alt:
   source: stxapf
   linted: m4vdch
   text: 两个节点都没有 conflist 和路由，处于 NotReady。安装 Flannel 后，各节点上的 Agent 把两者写好，Pod 随之启动，ping 也有了应答。
 install-a-network-add-on-flannel/explorable1.pictures.0.steps.0.label:
-  source: flkvlp
-  linted: s3axe2
-  text: 没有网络插件
+  source: 8okq3s
+  linted: p6fvkd
+  text: 没有 Flannel
 install-a-network-add-on-flannel/explorable1.pictures.0.steps.1.label:
   source: xp5sex
   linted: ts65m3
   text: 安装 Flannel
 install-a-network-add-on-flannel/explorable1.results.0.text:
-  source: lx495a
-  linted: wztqdk
-  text: '**一份清单就连通了所有节点**。每个节点上都有 Agent 写入 conflist 并维护路由。'
+  source: o907vn
+  linted: ilcg4z
+  text: '**Flannel 连通了所有节点**。每个节点上都有 Agent 写入 conflist 并维护路由。'
 overlay:
   source: yn1kl2
   linted: r56oew

@@ -42,6 +42,38 @@ plugin:
   source: q5tro3
   linted: 7eokpi
   text: CNI 插件
+plugin.named:
+  source: h6p17n
+  linted: z6bkn7
+  text: '{name} 插件'
+repair.conflist:
+  source: p7phq8
+  linted: 2qp5q7
+  text: 配置
+repair.plugin:
+  source: mu2cfb
+  linted: npjr0q
+  text: 插件
+repair.route:
+  source: 77ql56
+  linted: 0i0z6y
+  text: 路由
+unscheduled:
+  source: 5gvs9f
+  linted: vc1sti
+  text: Pending：无节点
+dropped.ping:
+  source: 3ktrwz
+  linted: qf6t79
+  text: 路由器丢弃了 ping
+dropped.reply:
+  source: u7ot3w
+  linted: 721twp
+  text: 路由器丢弃了应答
+leftBy:
+  source: wq8eep
+  linted: b7h6ta
+  text: '{name} 遗留'
 unplugged:
   source: 97ifdx
   linted: 32xdov

@@ -12,6 +12,7 @@ const DETAILS = [
   "tunnels",
   "calls",
   "agents",
+  "repairs",
 ] as const;
 const GOALS = ["replies", "stuck", "deletion"] as const;
 const GOAL_KINDS = ["reply", "start", "ADD", "DEL"] as const;
@@ -51,7 +52,7 @@ export const plugboardFormat: PictureFormat<PlugboardOptions> = {
       mapping("A state.", ["label"], { label: text("What has changed.") }),
     ),
     show: list(
-      "What is drawn too: the parts of a single Pod's network, the nodes' Pod CIDRs and routes, either the plugins or the files of host-local, the sandbox IDs of Pods and files, a logged source address in place of the pings, the tunnels, with a third node behind a router if there is one, the calls that set up a Pod, and Flannel's agents.",
+      "What is drawn too: the parts of a single Pod's network, the nodes' Pod CIDRs and routes, either the plugins or the files of host-local, the sandbox IDs of Pods and files, a logged source address in place of the pings, the tunnels, with a third node behind a router if there is one, the calls that set up a Pod, Flannel's agents, and which of the conflist, the plugin and the route exist.",
       choice("A detail.", DETAILS),
     ),
     goal: choice(

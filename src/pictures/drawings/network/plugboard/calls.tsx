@@ -90,7 +90,12 @@ export function Calls({ board, layout, share }: PlugboardScene & { readonly shar
               look={exists ? "solid" : "dashed"}
               ink={index < DAEMONS.length ? INK.quiet : INK.cable}
             />
-            <Text x={x} y={y + LABEL_OFFSET} text={name} room={pitch} />
+            <Text
+              x={x}
+              y={y + LABEL_OFFSET}
+              text={index < DAEMONS.length ? name : [plugboardText["plugin.named"]({ name }), name]}
+              room={pitch}
+            />
             {hasWorked && (
               <Text
                 x={x}

@@ -18,6 +18,7 @@ import { LooseParts, PartPlaces } from "./parts.tsx";
 import { LoggedRequest, Losses, Pings } from "./pings.tsx";
 import { NewPod, Pods } from "./pods.tsx";
 import { forPresentStep } from "./present-step.ts";
+import { Repairs } from "./repairs.tsx";
 import { Shelf, ShelfControls } from "./shelf.tsx";
 import { Sleeves } from "./tunnels.tsx";
 
@@ -69,6 +70,7 @@ export function Drawing(props: DrawingProps<Plugboard, Pick<PlugboardOptions, "s
           <Pods {...scene} isPinging={steps.length > 0 && share < 1} />
           {newest && <PartPlaces {...scene} seat={newest} />}
           <Shelf {...scene} />
+          <Repairs {...scene} />
           <Calls {...scene} share={lead} />
           <Agents {...scene} share={lead} />
           {board.show.includes("source") ? (
@@ -102,8 +104,11 @@ function outcomeOf(board: Plugboard): Omit<ListedStep, "label"> {
   const [address] = leaksOf(board);
   if (address !== undefined) return { outcome: plugboardText.leaked({ address }), isGood: false };
   if (board.show.includes("files")) return { outcome: plugboardText.noLeak(), isGood: true };
-  const ending = targetsOf(board)[0]?.ping?.ending;
-  if (ending === undefined) return { outcome: "Running", isGood: true };
+  const ping = targetsOf(board)[0]?.ping;
+  if (ping === undefined) return { outcome: "Running", isGood: true };
+  const { ending, request, reply } = ping;
+  if (board.show.includes("routes") && (reply ?? request).kind === "router")
+    return { outcome: plugboardText[reply === undefined ? "dropped.ping" : "dropped.reply"](), isGood: false };
   return { outcome: plugboardText[`ending.${ending}`](), isGood: ending === "replied" };
 }
 

@@ -24,6 +24,7 @@ const LOOKS = {
   idle: { mood: "happy", look: "solid", color: INK.act, ink: INK.paper },
   waiting: { mood: "waiting", look: "solid", color: INK.act, ink: INK.paper },
   stuck: { mood: "waiting", look: "outline", color: INK.wait, ink: INK.wait },
+  unscheduled: { mood: "waiting", look: "dashed", color: INK.wait, ink: INK.wait },
   deleted: { mood: "angry", look: "dashed", color: INK.bad, ink: INK.bad },
   unreached: { mood: "angry", look: "solid", color: INK.bad, ink: INK.paper },
 } as const satisfies Record<string, Appearance>;
@@ -55,6 +56,7 @@ export function Pods(scene: Props): ReactNode {
 function stateOf(board: Plugboard, { pod }: PlugboardSeat, isPinging: boolean): keyof typeof LOOKS {
   const { goal, source, isReached } = board;
   if (pod.isDeleted === true) return "deleted";
+  if (board.earlier !== undefined && pod.status === "Pending") return "unscheduled";
   if (pod.address === undefined || pod.status === "Terminating") return "stuck";
   const hasPings = targetsOf(board).some(({ ping }) => ping !== undefined);
   if (pod.name === senderOf(board) ? board.earlier !== undefined && !hasPings : pod.ping === undefined) return "idle";
@@ -63,6 +65,8 @@ function stateOf(board: Plugboard, { pod }: PlugboardSeat, isPinging: boolean): 
   if (pod.name === senderOf(board))
     return (source === undefined ? wanted.every(replies) : isReached) ? "reached" : "waiting";
   if (replies(pod)) return "reached";
+  // A ping that is lost between the nodes is not the fault of its Pod.
+  if (board.earlier !== undefined && pod.ping?.ending === "lost") return "waiting";
   return pod.ping?.ending === "unanswered" || pod.ping?.ending === "replyLost" ? "waiting" : "unreached";
 }
 
@@ -110,7 +114,7 @@ function SeatedPod({ board, layout, seat, isPinging }: Props & { readonly seat: 
       {hasAddressLine && <Address {...seat} y={above} />}
       {status.map((line, index) => (
         <Label key={line} x={x} y={y + radius + STATUS_DROP + index * LINE} ink={INK.wait}>
-          {line}
+          {state === "unscheduled" ? plugboardText.unscheduled() : line}
         </Label>
       ))}
     </>

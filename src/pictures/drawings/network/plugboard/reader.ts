@@ -49,7 +49,7 @@ function readBoard(run: PictureRun, options: PlugboardOptions): Plugboard {
   const { world, sight } = run;
   const hosts = chooseHosts(world, options);
   const { home, away, far } = hosts;
-  const showsFiles = show.some((detail) => ["plugins", "calls", "files"].includes(detail));
+  const showsFiles = show.some((detail) => ["plugins", "calls", "files", "repairs"].includes(detail));
   const nodeOf = (host: HostView, other: HostView): BoardNode => ({
     ...readNode(world, host, other.name),
     ...(show.includes("agents") && { flannel: readFlannel(world, host.name) }),

@@ -21,7 +21,7 @@ const SLEEVE = { height: 32, overhang: 16 };
 /** A card is lower where it must share the shelf. */
 const CARD = { line: 15, roomyLine: 24, inset: 4, widthMax: 290 };
 /** Where the packet rests, as a share of the way through its tunnel. A shorter one between two signposts has no room. */
-const REST = { share: 0.76, lengthMin: 300 };
+const REST = { share: 0.76, lengthMin: 300, laneOffset: 10 };
 
 function tunnelsOf({
   board: { nodes, junction },
@@ -88,7 +88,10 @@ export function WrappedPackets({ placeOf, ...scene }: WrappedProps): ReactNode {
             <PacketCard x={router.x} y={rows.shelf} room={Math.min(CARD.widthMax, width)} ping={ping} isRoomy />
           </>
         )}
-        <g transform={placeAt({ x, y: rows.link })} opacity={Number(isVisible)}>
+        <g
+          transform={placeAt({ x, y: rows.link - (far === undefined ? Math.sign(to - from) * REST.laneOffset : 0) })}
+          opacity={Number(isVisible)}
+        >
           <rect
             x={-17}
             y={-13}
