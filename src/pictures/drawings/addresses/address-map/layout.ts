@@ -75,9 +75,7 @@ function chooseTiers(map: AddressMap, height: number): Tiers {
   const hasZoom = map.zoom.length > 0;
   const bits = map.bits === undefined ? undefined : TIERS.bits;
   const groups = scene.kind === "cable" && scene.groups.length > 0 ? TIERS.groups : undefined;
-  const hasSteps = map.earlier !== undefined;
-  const plan = hasSteps ? undefined : map.plan && (map.goals.length > 0 ? TIERS.planWithGoals : TIERS.plan);
-  const reaches = hasSteps && scene.kind === "cable" && !hasZoom ? TIERS.reaches : undefined;
+  const { plan, reaches } = choosePlanOrReaches(map);
   const room = height - heightMinOf(scene) - heightOf(bits) - heightOf(groups) - heightOf(plan);
   const hasTable = isPlanOnRuler(map) || map.ranges.some(({ kind }) => kind === "entry");
   const zoom = hasZoom ? (hasTable ? TIERS.table : chooseZoomTier({ bits, plan }, room)) : undefined;
@@ -88,6 +86,12 @@ function chooseTiers(map: AddressMap, height: number): Tiers {
   const classTier = scene.kind === "listener" ? TIERS.landmarks : TIERS.classes;
   const classes = omitsClasses ? undefined : ifItFits(classTier, room - heightOf(zoom));
   return { groups, zoom, classes, plan, bits, reaches };
+}
+
+function choosePlanOrReaches({ earlier, plan, goals, scene, zoom }: AddressMap): Pick<Tiers, "plan" | "reaches"> {
+  if (earlier === undefined)
+    return { plan: plan && (goals.length > 0 ? TIERS.planWithGoals : TIERS.plan), reaches: undefined };
+  return { plan: undefined, reaches: scene.kind === "cable" && zoom.length === 0 ? TIERS.reaches : undefined };
 }
 
 /** In a figure with steps, a plan has no row of its own, and its ranges have their names on the ruler. */

@@ -8,7 +8,7 @@ import { GoalMark, markGoals } from "./goals.tsx";
 import { GroupBands } from "./group-bands.tsx";
 import { layOut } from "./layout.ts";
 import { Landmarks, ListenerScene } from "./listener-scene.tsx";
-import { type AddressMap, type AddressMapOptions, type Goal, REVEAL } from "./model.ts";
+import { type AddressMap, type AddressMapOptions, type Cable, type Goal, REVEAL } from "./model.ts";
 import { PlanRow } from "./plan-row.tsx";
 import { Reaches } from "./reaches.tsx";
 
@@ -19,7 +19,6 @@ export function LevelParts(props: DrawingProps<AddressMap, Pick<AddressMapOption
   const { data, size, share } = props;
   const { scene, subject } = data;
   const { classes, groups, plan, bits, reaches, scene: box } = layOut(data, size);
-  const played = [...(data.earlier ?? []), ...(share >= REVEAL ? [data] : [])];
   const goals = markGoals(props);
   return (
     <>
@@ -32,7 +31,7 @@ export function LevelParts(props: DrawingProps<AddressMap, Pick<AddressMapOption
       {plan && data.plan && <PlanRow plan={data.plan} ranges={data.ranges} box={plan} goals={goals} />}
       {reaches && (
         <Reaches
-          cables={played.map((map) => map.scene).filter((one) => one.kind === "cable")}
+          cables={playedCables(data, share)}
           labels={props.options.steps?.map(({ label }) => label) ?? []}
           scene={box}
           box={reaches}
@@ -41,6 +40,11 @@ export function LevelParts(props: DrawingProps<AddressMap, Pick<AddressMapOption
       {bits && subject && <BitRow {...props} options={{}} box={bits} address={subject} />}
     </>
   );
+}
+
+function playedCables(map: AddressMap, share: number): readonly Cable[] {
+  const played = [...(map.earlier ?? []), ...(share >= REVEAL ? [map] : [])];
+  return played.map(({ scene }) => scene).filter((scene) => scene.kind === "cable");
 }
 
 /** An outline reaches above the cable, where its label covers no path. Of several goals at one host, the first open one shows. */

@@ -41,7 +41,7 @@ export function readCable(world: World, options: AddressMapOptions, sight: Sight
       showsLearnerPing && options.steps === undefined
         ? listGroups([sender, ...targets].map(({ address }) => address))
         : [],
-    capacity: options.steps === undefined ? (planned?.capacity ?? capacityOf(sender, options)) : undefined,
+    capacity: planned?.capacity ?? capacityOf(sender, options),
   };
   return {
     scene,

@@ -117,9 +117,10 @@ export function Ruler({ block, map }: { readonly block: PlacedBlock; readonly ma
     <>
       <rect className="sheet-tray" x={x} y={y} width={width} height={height} rx={4} />
       <path d={lines.join("")} stroke="var(--line)" />
-      {ranges.map(
-        (range, index) => range.kind !== "entry" && <RangeBar key={index} block={block} range={range} map={map} />,
-      )}
+      {ranges.map((range, index) => {
+        const Bar = isPlanOnRuler(map) && range.kind !== "taken" ? PlannedBar : RangeBar;
+        return range.kind !== "entry" && <Bar key={index} block={block} range={range} map={map} />;
+      })}
       {placeEntries(block, ranges).map((entry) => (
         <Entry key={entry.name} {...entry} block={block} />
       ))}
@@ -201,14 +202,12 @@ interface RangeProps {
 }
 
 /** The range that the learner sets has its name beside it, if that does not fit inside. Several such names could collide. */
-function RangeBar({ block, range, map }: RangeProps): ReactNode {
-  const { ranges, plan } = map;
+function RangeBar({ block, range, map: { ranges, plan } }: RangeProps): ReactNode {
   const x = xOf(block, range.first);
   const width = xOf(block, range.first + range.size) - x;
   if (width === 0) return null;
   const isTaken = range.kind === "taken";
-  const isPlanned = isPlanOnRuler(map) && !isTaken;
-  const ink = isPlanned ? inkOfKind(range) : inkOf(range, ranges);
+  const ink = inkOf(range, ranges);
   // A planned range leaves the name of the network below it readable.
   const height = plan === undefined || isTaken ? block.height : block.height / 2;
   const box = { x, y: block.y, width: Math.max(RANGE_WIDTH_MIN, width), height };
@@ -232,16 +231,6 @@ function RangeBar({ block, range, map }: RangeProps): ReactNode {
         fill={width < TINTED_WIDTH_MIN ? ink : `color-mix(in srgb, ${ink} 18%, var(--surface))`}
         stroke={`color-mix(in srgb, ${ink} 35%, var(--surface))`}
       />
-      {isPlanned && (
-        <Text
-          x={x + width / 2}
-          y={block.y + height / 2}
-          text={[`${name} ${octetsOf(range.first).join(".")}/${32 - Math.log2(range.size)}`, name]}
-          room={width}
-          font="bold"
-          ink={ink}
-        />
-      )}
       {isNamed && (
         <Text
           {...label}
@@ -252,6 +241,22 @@ function RangeBar({ block, range, map }: RangeProps): ReactNode {
         />
       )}
     </>
+  );
+}
+
+/** It keeps its own color where it overlaps, so that it stands out from the network below it. */
+function PlannedBar({ block, range }: RangeProps): ReactNode {
+  const x = xOf(block, range.first);
+  const width = xOf(block, range.first + range.size) - x;
+  if (width === 0) return null;
+  const height = block.height / 2;
+  const name = nameOf(range);
+  const cidr = `${octetsOf(range.first).join(".")}/${32 - Math.log2(range.size)}`;
+  return (
+    <g color={inkOfKind(range)}>
+      <rect className="sheet-tint" x={x} y={block.y} width={width} height={height} rx={4} stroke="currentColor" />
+      <Text x={x + width / 2} y={block.y + height / 2} text={[`${name} ${cidr}`, name]} room={width} font="bold" />
+    </g>
   );
 }
 

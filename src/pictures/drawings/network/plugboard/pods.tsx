@@ -9,7 +9,7 @@ import { Badge, Pod, type PodLook } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import type { PlugboardScene, PlugboardSeat } from "./layout.ts";
-import { type Plugboard, replies, senderOf, targetsOf, UNSEEN } from "./model.ts";
+import { type BoardPod, type Plugboard, replies, senderOf, targetsOf, UNSEEN } from "./model.ts";
 import { STATUS_DROP, statusLinesOf } from "./status.ts";
 
 interface Appearance {
@@ -56,14 +56,18 @@ export function Pods(scene: Props): ReactNode {
 function stateOf(board: Plugboard, { pod }: PlugboardSeat, isPinging: boolean): keyof typeof LOOKS {
   const { goal, source, isReached } = board;
   if (pod.isDeleted === true) return "deleted";
-  if (board.earlier !== undefined && pod.status === "Pending") return "unscheduled";
-  if (pod.address === undefined || pod.status === "Terminating") return "stuck";
+  if (pod.address === undefined || pod.status === "Terminating")
+    return board.earlier !== undefined && pod.status === "Pending" ? "unscheduled" : "stuck";
   const hasPings = targetsOf(board).some(({ ping }) => ping !== undefined);
   if (pod.name === senderOf(board) ? board.earlier !== undefined && !hasPings : pod.ping === undefined) return "idle";
   if (isPinging) return "waiting";
   const wanted = targetsOf(board).filter((other) => goal !== "stuck" || other.failedCall === undefined);
   if (pod.name === senderOf(board))
     return (source === undefined ? wanted.every(replies) : isReached) ? "reached" : "waiting";
+  return stateOfTarget(board, pod);
+}
+
+function stateOfTarget(board: Plugboard, pod: BoardPod): keyof typeof LOOKS {
   if (replies(pod)) return "reached";
   // A ping that is lost between the nodes is not the fault of its Pod.
   if (board.earlier !== undefined && pod.ping?.ending === "lost") return "waiting";
