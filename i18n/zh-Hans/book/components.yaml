@@ -182,9 +182,9 @@ scheduler/explorable1.title:
   linted: ma0art
   text: 调度器挑选节点
 scheduler/explorable1.caption:
-  source: 1c43i4
-  linted: od67v5
-  text: 每个方块代表一个 CPU，灰色的已由其他 Pod 申请。
+  source: 4qbg3o
+  linted: vr9nf3
+  text: 每个方块代表一个 CPU，灰色的已由其他 Pod 申请。节点越空，得分越高。
 scheduler/explorable1.alt:
   source: zkdci2
   linted: g6dzuo
@@ -202,9 +202,9 @@ scheduler/explorable1.controls.cpu.options.1.label:
   linted: a9fin1
   text: 4 个 CPU
 scheduler/explorable1.results.0.text:
-  source: uuhibw
-  linted: aq1x4p
-  text: 没有节点通过过滤，所以 **Pod 一直处于 Pending 状态**。
+  source: 23rzg3
+  linted: o9v2mr
+  text: 没有节点放得下，所以 **Pod 一直处于 Pending 状态**。
 scheduler/explorable1.results.1.text:
   source: uwjbwv
   linted: glz9kz
@@ -237,9 +237,9 @@ kubelet/explorable1.alt:
   linted: 6dfmye
   text: worker-2 的心跳停了。大约一分钟后，控制器把它标记为 NotReady，上面的 Pod 虽然还在运行，也算作未就绪。
 kubelet/explorable1.results.0.text:
-  source: bzg0is
-  linted: ql4ggz
-  text: '**Pod 还在运行，`worker-2` 却被判定为故障**，因为它的 kubelet 不再发送心跳。'
+  source: scb40h
+  linted: mpvkm0
+  text: '**Pod 还在运行，`worker-2` 却被判定为故障**，因为上一次心跳已是一分钟前。'
 kube-proxy:
   source: ibjqvd
   linted: c3t3lb
@@ -256,9 +256,9 @@ kube-proxy/explorable1.title:
   linted: 6fnhfg
   text: 每个 kube-proxy 都添加一条规则
 kube-proxy/explorable1.caption:
-  source: b23wc9
-  linted: tiy2x2
-  text: 用户的请求从底部进来。看看新 Pod 何时收到第一个请求。
+  source: 4hqpw7
+  linted: inj9iv
+  text: 每条绿色通道是一条规则，把用户引向一个 Pod。看看新 Pod 何时有了自己的规则。
 kube-proxy/explorable1.alt:
   source: fmkhso
   linted: k05vod
@@ -347,14 +347,18 @@ find-the-missing-step/explorable1.caption:
   linted: fcarc9
   text: 图下方的几个问题，第一个用 `kubectl get deployments` 查，其余的用 `kubectl get pods -o wide`。
 find-the-missing-step/explorable1.alt:
-  source: 4nzwy5
-  linted: 6z09zt
-  text: 没有控制器管理器，变更能保存，但不会创建 Pod。没有 kubelet，Pod 能创建，也能分到节点，但不会运行。
+  source: xmc7j8
+  linted: r8cexg
+  text: 没有控制器管理器，变更能保存，但不会创建 Pod。没有调度器，Pod 分不到节点。没有 kubelet，Pod 能分到节点，但不会运行。
 find-the-missing-step/explorable1.controls.stopped.label:
   source: gmwgja
   linted: zouea3
   text: 已停止
 find-the-missing-step/explorable1.controls.stopped.options.1.label:
+  source: jatssn
+  linted: pbcttd
+  text: 调度器
+find-the-missing-step/explorable1.controls.stopped.options.2.label:
   source: qt6kr9
   linted: k3n7yb
   text: 控制器管理器
@@ -363,6 +367,10 @@ find-the-missing-step/explorable1.results.0.text:
   linted: p62l1e
   text: '**Pod 分到了节点，却没有运行**，所以该怀疑那个节点的 kubelet。'
 find-the-missing-step/explorable1.results.1.text:
+  source: gfffob
+  linted: rn5z35
+  text: '**Pod 已创建，但没有节点**，所以该怀疑调度器。'
+find-the-missing-step/explorable1.results.2.text:
   source: eodlnt
   linted: pw0ggz
   text: '**变更已经保存，却没有 Pod**，所以该怀疑控制器管理器。'

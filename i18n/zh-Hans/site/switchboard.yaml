@@ -138,6 +138,10 @@ scheduled:
   source: o51rz9
   linted: bxn7vs
   text: 已选定节点
+picked:
+  source: 2jni1j
+  linted: nb0qiz
+  text: 选定 {node}
 started:
   source: 83j49n
   linted: gkrxp4
@@ -166,6 +170,22 @@ compared:
   source: jp43cq
   linted: jy4q7i
   text: 期望 {desired}，实际 {found}
+podDeleted:
+  source: fdljtr
+  linted: qfkwk3
+  text: Pod 已删除
+podAddresses:
+  source: cysptl
+  linted: rvutda
+  text: Pod IP 列表
+rule:
+  source: td75db
+  linted: vpb8sj
+  text: 规则
+emptyStall:
+  source: 6btqut
+  linted: v55s26
+  text: 空位
 podReady:
   source: h4k0n4
   linted: e7y5yl
@@ -215,9 +235,9 @@ countsAsReady:
   linted: q6iu99
   text: 就绪
 countsAsUnready:
-  source: spivni
-  linted: ticbog
-  text: 未就绪
+  source: b4zfa5
+  linted: nw4zte
+  text: 标记为未就绪
 question.stored:
   source: d7b6e8
   linted: 6nypmz

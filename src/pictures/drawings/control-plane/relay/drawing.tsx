@@ -18,6 +18,7 @@ import { Traffic } from "./traffic.tsx";
 import { Contents, Tray } from "./worker.tsx";
 
 const WIDTH_MAX = 760;
+const WING = { nameY: 92, height: 120 };
 
 /** One change visits the components in turn, while requests keep flowing to the Pods. */
 export function Drawing(props: DrawingProps<RelayPicture, RelayOptions>): ReactNode {
@@ -63,14 +64,24 @@ export function Drawing(props: DrawingProps<RelayPicture, RelayOptions>): ReactN
   );
 }
 
-/** Its name stands beside it, with a line for each word, unless its own kubelet does. */
+/** Its name stands beside it, with a line for each word. If its own kubelet is drawn, a wing holds both. */
 function ControlPlane({ data, layout: { controlPlane } }: RelayMoment): ReactNode {
-  const words = data.show === "manifests" ? [] : switchboardText.controlPlane().split(" ");
+  const words = switchboardText.controlPlane().split(" ");
+  const hasWing = data.show === "manifests";
+  const nameY = hasWing ? WING.nameY : 12;
   return (
     <>
+      {hasWing && <NodeTray x={1} y={controlPlane.y} width={2 * controlPlane.x} height={WING.height} />}
       <NodeTray {...controlPlane} />
       {words.map((word, line) => (
-        <Label key={word} x={controlPlane.x - 6} y={12 + line * LINE} anchor="end" font="bold" ink={INK.quiet}>
+        <Label
+          key={word}
+          x={controlPlane.x - (hasWing ? 16 : 6)}
+          y={nameY + line * LINE}
+          anchor="end"
+          font="bold"
+          ink={INK.quiet}
+        >
           {word}
         </Label>
       ))}

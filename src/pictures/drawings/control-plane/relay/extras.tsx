@@ -13,8 +13,8 @@ import { ICONS } from "../../kit/shapes/symbols.ts";
 import { COMPONENTS } from "../switchboard/components.ts";
 import { SHORT_NAMES } from "../switchboard/links.tsx";
 import { PAINTS, Robot } from "../switchboard/robot.tsx";
-import { MANIFESTS_HEIGHT, RADIUS, type RelayStation, wireFromDoor, wireTo } from "./layout.ts";
-import type { Deed, Manifest } from "./model.ts";
+import { MANIFESTS_HEIGHT, RADIUS, wireFromDoor, wireTo } from "./layout.ts";
+import type { Manifest } from "./model.ts";
 import { isDone, type RelayMoment, statusOf, visitFor } from "./status.ts";
 
 const OBJECTS = [
@@ -22,7 +22,12 @@ const OBJECTS = [
   ["ReplicaSet", "createdSet"],
   ["Pod", "created"],
 ] as const;
-const QUESTIONS = ["stored", "created", "scheduled", "started"] as const satisfies readonly Deed[];
+const QUESTIONS = [
+  ["stored", "etcd"],
+  ["created", "kube-controller-manager"],
+  ["scheduled", "kube-scheduler"],
+  ["started", "kubelet"],
+] as const;
 const HEART = "M0 7C-14-2-6-12 0-4 6-12 14-2 0 7Z";
 const HEART_BEATS = 0.7;
 const FILE = { path: "M-9-11H3l6 6V11H-9Z", y: 38, width: 26, moveBeats: 1, noticeBeats: 0.3 };
@@ -33,12 +38,8 @@ export function Watches(moment: RelayMoment): ReactNode {
   const names = OBJECTS.map(([name]) => (width < NARROW ? (SHORT_NAMES[name] ?? name) : name));
   const rightOf = (index: number): number =>
     bar.x + bar.width - names.slice(index + 1).reduce((sum, name) => sum + chipWidth(name) + 5, 6);
-  const stopped = stations.filter((station) => statusOf(moment, station).isStopped);
-  // On a phone, the label of a waiting change reaches to the next wire.
-  const isCovered = (station: RelayStation): boolean =>
-    stopped.some((other) => other === station || (width < NARROW && other.y === station.y));
   const watchers = stations.filter(
-    (one) => one.component !== "kube-apiserver" && one.component !== "etcd" && !isCovered(one),
+    (one) => one.component !== "kube-apiserver" && one.component !== "etcd" && !statusOf(moment, one).isStopped,
   );
   return (
     <>
@@ -83,7 +84,9 @@ export function Manifests(moment: RelayMoment): ReactNode {
     during(now, beat - FILE.noticeBeats - FILE.moveBeats, beat - FILE.noticeBeats);
   const away = moveBefore(from) - (until === Infinity ? 0 : moveBefore(until));
   const box = { x: controlPlane.x + 8, y: 5, width: controlPlane.width - 16, height: MANIFESTS_HEIGHT - 5 };
-  const widths = data.manifests.map(({ name }) => FILE.width + (width < 640 ? 0 : widthOf(name)));
+  // In this order, the files are above their components.
+  const manifests = data.manifests.toReversed();
+  const widths = manifests.map(({ name }) => FILE.width + (width < 640 ? 0 : widthOf(name)));
   const gap = (box.width - widths.reduce((sum, one) => sum + one, 0)) / (widths.length + 1);
   const kubelet = { x: kubectl.x, y: RADIUS + 9 };
   const deed = now >= until ? switchboardText.started() : switchboardText.stoppedIt();
@@ -101,7 +104,7 @@ export function Manifests(moment: RelayMoment): ReactNode {
       <Label x={box.x + 8} y={box.y + 9} anchor="start" font="bold">
         /etc/kubernetes/manifests
       </Label>
-      {data.manifests.map((manifest, index) => {
+      {manifests.map((manifest, index) => {
         const x = box.x + widths.slice(0, index).reduce((sum, one) => sum + one + gap, gap) + FILE.width / 2;
         return (
           <g key={manifest.name} transform={placeAt({ x, y: FILE.y })}>
@@ -149,7 +152,7 @@ function File({ manifest: { name }, away, hasName }: FileProps): ReactNode {
 /** What kubectl can tell about each step. The first answer that is no points at a component. */
 export function Questions(moment: RelayMoment): ReactNode {
   const cells = columnsOf(moment.layout.street, QUESTIONS.length, 2);
-  return QUESTIONS.map((deed, index) => {
+  return QUESTIONS.map(([deed, component], index) => {
     const visit = visitFor(moment, deed);
     const isMissing = visit !== undefined && visit.outcome !== "done" && moment.now >= visit.end;
     const [tone, mark] = isMissing
@@ -157,15 +160,15 @@ export function Questions(moment: RelayMoment): ReactNode {
       : isDone(moment, deed)
         ? (["good", "✓ "] as const)
         : (["quiet", ""] as const);
-    const cell = cells[index] ?? moment.layout.street;
+    const { x, y } = centerOf(cells[index] ?? moment.layout.street);
+    const text = mark + switchboardText[`question.${deed}`]();
     return (
-      <Chip
-        key={deed}
-        {...centerOf(cell)}
-        text={mark + switchboardText[`question.${deed}`]()}
-        tone={tone}
-        isDashed={tone === "quiet"}
-      />
+      <g key={deed}>
+        {moment.layout.width >= NARROW && (
+          <Robot name={component} x={x - chipWidth(text) / 2 - 17} y={y} radius={11} mood="happy" />
+        )}
+        <Chip x={x} y={y} text={text} tone={tone} isDashed={tone === "quiet"} />
+      </g>
     );
   });
 }

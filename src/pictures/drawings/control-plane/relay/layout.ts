@@ -50,6 +50,10 @@ const NAME_HEIGHT = 21;
 const DOOR_HEIGHT = 27;
 const BAR = { height: 28, inset: 8, wireInset: 12 };
 const STREET = { gap: 5, height: 26 };
+/** In a tray of this width, the kubelet is far enough in for a straight wire from the bar, even in the first tray. */
+const ROOMY_TRAY = 225;
+/** Keeps the bend of a wire clear of kubectl's name. */
+const BEND_DROP = 7;
 const WIDTHS = { kubelet: 60, neighbor: 78, stall: 46, stallMax: 84, nodeName: 60 };
 /** From the top of a tray. In a narrow one, the stalls are stacked below the robots. */
 const TRAY = { robot: RADIUS + 5, seat: 50, height: 92, stackedSeat: 108, stackedHeight: 132 };
@@ -118,7 +122,9 @@ function traysOf(data: RelayPicture, floor: Omit<Box, "height">, hasNeighbor: bo
   const extraHeight = show === "cpus" || show === "heartbeats" ? EXTRA_LINES[show] * LINE : 0;
   return nodes.map((node, index) => {
     const box = { ...floor, ...boxes[index], height: (isStacked ? TRAY.stackedHeight : TRAY.height) + extraHeight };
-    const kubelet = { x: box.x + Math.max(WIDTHS.kubelet / 2 + 1, box.width / 7.4), y: box.y + TRAY.robot };
+    const isRoomy = box.width >= ROOMY_TRAY + (hasNeighbor ? WIDTHS.neighbor : 0);
+    const inset = isRoomy ? CLIENT_WIDTH + BAR.inset + RADIUS - floor.x : WIDTHS.kubelet / 2 + 1;
+    const kubelet = { x: box.x + inset, y: box.y + TRAY.robot };
     const afterKubelet = kubelet.x + WIDTHS.kubelet / 2;
     const runtime = { x: isStacked ? rightPlaceOn(box) : afterKubelet + WIDTHS.neighbor * 0.6, y: kubelet.y };
     const isInRow = hasNeighbor && !isStacked;
@@ -151,5 +157,7 @@ export function wireTo({ kubectl: { y } }: RelayLayout, door: Point): readonly P
 
 /** The rest of the wire, which bends if the robot is beyond the bar's end. */
 export function wireFromDoor({ door, x, y }: RelayStation): readonly Point[] {
-  return [door, { x, y: door.y }, { x, y }];
+  if (x === door.x || y === door.y) return [door, { x, y }];
+  const bendY = door.y + BEND_DROP;
+  return [door, { x: door.x, y: bendY }, { x, y: bendY }, { x, y }];
 }

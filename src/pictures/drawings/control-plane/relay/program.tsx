@@ -12,13 +12,13 @@ import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Robot } from "../switchboard/robot.tsx";
 import { captionOf } from "../switchboard/words.ts";
 import { RADIUS, type RelayStation } from "./layout.ts";
-import { RESULT_BEATS, type RelayMoment, statusOf, visitFor } from "./status.ts";
+import { isParking, nodeOfNewPod, RESULT_BEATS, type RelayMoment, statusOf, visitFor } from "./status.ts";
 
 type Props = RelayMoment & { readonly station: RelayStation };
 type Note = readonly [text: string, ink: string];
 
 const NUMBER_RADIUS = 8.5;
-const HOP = 5;
+const HOP = 2;
 const BAR_SCALE = 0.76;
 
 export function Program({ station, ...moment }: Props): ReactNode {
@@ -38,8 +38,8 @@ export function Program({ station, ...moment }: Props): ReactNode {
   // The lowest note is in line with those of its neighbors.
   const column = layout.controlPlane.width / 3 + 4;
   const nameX = x + RADIUS * 1.3;
-  // On a phone, the objects take the room of the API server's note.
-  const [barNote] = data.show === "watches" && isNarrow ? [] : notes;
+  // A waiting change takes the room of the API server's note, and on a phone so do the objects.
+  const [barNote] = isParking(moment) || (data.show === "watches" && isNarrow) ? [] : notes;
   return (
     <>
       <Robot
@@ -89,7 +89,9 @@ function notesOf({ station, ...moment }: Props): readonly Note[] {
   const { isStopped, isBack, done } = statusOf(moment, station);
   if (isStopped) return [[gatesText.stopped(), INK.bad]];
   const notes = done.map(({ deed, isPlayed }): Note => [
-    switchboardText[deed](),
+    deed === "scheduled" && layout.width >= NARROW
+      ? switchboardText.picked({ node: nodeOfNewPod(data) })
+      : switchboardText[deed](),
     isPlayed || deed === "marked" ? INK.act : INK.quiet,
   ]);
   const isCounting = data.show === "count" && station.component === "kube-controller-manager";

@@ -41,6 +41,21 @@ export function reaches(data: RelayPicture, visit: RelayVisit, station: RelaySta
   return !staysDown || visit.outcome !== "done";
 }
 
+/** Until when the change stays in the API server, because the component of this visit does not fetch it. */
+export function parkedUntil({ outage }: RelayPicture, { component, outcome }: RelayVisit): number | undefined {
+  const wasAway = component === outage?.component;
+  // A scheduler that runs does fetch a Pod, even if it then finds no node.
+  if (outcome === "waiting") return wasAway || component !== "kube-scheduler" ? Infinity : undefined;
+  return outcome === "done" && wasAway ? outage.until : undefined;
+}
+
+/** Whether the change is in the API server's bar, or on its way there, to wait for a component. */
+export function isParking({ data, now }: RelayMoment): boolean {
+  return data.visits.some(
+    (visit) => visit.isPlayed && visit.start <= now && now < (parkedUntil(data, visit) ?? -Infinity),
+  );
+}
+
 export function nodeOfNewPod({ pods }: RelayPicture): string {
   return pods.find(({ isNew }) => isNew)?.node ?? "";
 }

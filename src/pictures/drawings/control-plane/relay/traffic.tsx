@@ -1,6 +1,7 @@
 // The street on which the users' requests reach the Pods.
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
+import { switchboardText } from "../../../text/switchboard.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { Face } from "../../kit/cluster/face.tsx";
 import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
@@ -29,6 +30,12 @@ export function Traffic({ data, layout, now }: RelayMoment): ReactNode {
         const points = [{ x: seat.x, y: street.y - 3 }, seat];
         return <Wire key={seat.x} points={points} width={16} ink={isServed ? "var(--good-line)" : "var(--bad-line)"} />;
       })}
+      {trays.every(({ isStacked }) => !isStacked) &&
+        routed.map(({ x }) => (
+          <Label key={x} x={x + 11} y={street.y - 17} anchor="start" ink={INK.good}>
+            {switchboardText.rule()}
+          </Label>
+        ))}
       {Array.from({ length: FACES_PER_WIDTH }, (_, age) => {
         const number = Math.floor(sent) - age;
         const { requests = [] } = phaseAt(data, (number / FACES_PER_RUN) * data.beats) ?? {};

@@ -18,6 +18,8 @@ type Props = RelayMoment & { readonly tray: RelayTray };
 /** How long a new Pod takes from its kubelet to its stall. */
 const MOVE_IN_BEATS = 0.9;
 const SLOT = 13;
+/** Of the text that says when the last heartbeat was. */
+const WIDEST_AGE = 128;
 /** The shares of the scheduler's work after which it has filtered, and scored. */
 const VERDICTS = { filter: 0.1, score: 0.5 };
 
@@ -44,10 +46,13 @@ export function Contents(props: Props): ReactNode {
   const { tray, data } = props;
   return (
     <>
-      {data.show === "runtime" && <Runtime {...props} />}
+      {data.show === "runtime" && <RuntimeWire {...props} />}
       {tray.seats.map((seat) => (
         <Stall key={seat.x} seat={seat} {...props} />
       ))}
+      {data.show === "runtime" && (
+        <Chip {...tray.runtime} text="containerd" tone={movedInto(props) > 0.3 ? "act" : "quiet"} />
+      )}
       <Room {...props} />
       <LastHeartbeat {...props} />
     </>
@@ -60,10 +65,20 @@ function movedIn(moment: RelayMoment): number {
   return during(moment.now, started.end - RESULT_BEATS, started.end - RESULT_BEATS + MOVE_IN_BEATS);
 }
 
+function movedInto(props: Props): number {
+  return props.tray.node.name === nodeOfNewPod(props.data) ? movedIn(props) : 0;
+}
+
 function Stall({ seat, ...props }: Props & { readonly seat: RelaySeat }): ReactNode {
   const { tray, data } = props;
   const { pod } = seat;
-  if (pod === undefined) return <StallFront {...seat} isOpen={false} />;
+  if (pod === undefined)
+    return (
+      <>
+        <StallFront {...seat} isOpen={false} />
+        <Sign {...props} seat={seat} content="none" />
+      </>
+    );
   // A further stall would give away which node the scheduler is about to pick.
   const isSecret = pod.isNew && data.nodes.length > 1 && tray.seats.length > 1 && !isDone(props, "scheduled");
   return isSecret ? null : <TakenStall seat={seat} pod={pod} {...props} />;
@@ -77,19 +92,17 @@ function TakenStall({ seat, pod, ...props }: Props & { readonly seat: RelaySeat;
   const share = pod.isNew ? movedIn(props) : 1;
   const way = [tray.kubelet, ...(data.show === "runtime" ? [tray.runtime] : []), seat];
   const request = requests.findLast((one) => one.pod === pod.name);
+  const stage = pod.isDeleted && isDone(props, "stored") ? "terminating" : "running";
   return (
     <>
       <StallFront {...seat} isOpen={share === 1 && !isGone} />
       {share > 0 && !isGone && (
         <g transform={placeAt(leadingPart(way, share).at(-1) ?? seat)}>
-          <PodFigure
-            stage={pod.isDeleted && isDone(props, "stored") ? "terminating" : "running"}
-            radius={radius * 0.92}
-          />
+          <PodFigure stage={share < 1 ? "unscheduled" : stage} radius={radius * 0.92} />
         </g>
       )}
       {request && <ResultBadge x={x + radius * 1.1} y={y + radius * 0.7} isGood={request.isServed} scale={0.7} />}
-      {share === 1 && !tray.isStacked && <Sign {...props} seat={seat} isGone={isGone} />}
+      {!tray.isStacked && <Sign {...props} seat={seat} content={share < 1 ? "none" : isGone ? "gone" : "pod"} />}
     </>
   );
 }
@@ -98,30 +111,33 @@ function TakenStall({ seat, pod, ...props }: Props & { readonly seat: RelaySeat;
 function Sign({
   tray: { node },
   seat,
-  isGone,
+  content,
+  data,
   now,
-}: Props & { readonly seat: RelaySeat; readonly isGone: boolean }): ReactNode {
+}: Props & { readonly seat: RelaySeat; readonly content: "none" | "gone" | "pod" }): ReactNode {
   const sign = (text: string, ink: string): ReactNode => (
     <Label x={seat.x} y={seat.y - seat.radius * 1.7 - 9} ink={ink} font="bold">
       {text}
     </Label>
   );
+  // Only the simplest scene explains what a stall is.
+  const isExplained = data.nodes.length === 1;
+  if (content === "none") return isExplained && sign(switchboardText.emptyStall(), INK.quiet);
   if (now >= (node.pulse?.notReadyFrom ?? Infinity)) return sign(switchboardText.countsAsUnready(), INK.bad);
   if (node.pulse !== undefined) return sign(switchboardText.countsAsReady(), INK.good);
-  if (isGone) return sign(switchboardText.gonePod(), INK.quiet);
-  return seat.pod?.isNew === true && sign(switchboardText.newPod(), INK.act);
+  if (content === "gone") return sign(switchboardText.gonePod(), INK.quiet);
+  if (seat.pod?.isNew === true) return sign(switchboardText.newPod(), INK.act);
+  return isExplained && sign("Pod", INK.quiet);
 }
 
-function Runtime(props: Props): ReactNode {
-  const { kubelet, runtime, seats, node } = props.tray;
-  const share = node.name === nodeOfNewPod(props.data) ? movedIn(props) : 0;
+function RuntimeWire(props: Props): ReactNode {
+  const { kubelet, runtime, seats } = props.tray;
   const seat = seats.find(({ pod }) => pod?.isNew) ?? seats[0] ?? runtime;
   const points = [kubelet, runtime, seat];
   return (
     <>
       <Wire points={points} ink="var(--line)" />
-      <Wire points={points} share={share} ink={INK.act} width={3} />
-      <Chip {...runtime} text="containerd" tone={share > 0.3 ? "act" : "quiet"} />
+      <Wire points={points} share={movedInto(props)} ink={INK.act} width={3} />
     </>
   );
 }
@@ -156,12 +172,12 @@ function Room(props: Props): ReactNode {
   );
 }
 
-function LastHeartbeat({ tray: { node, x, y, width, height }, now }: Props): ReactNode {
+function LastHeartbeat({ tray: { node, kubelet, x, y, height }, now }: Props): ReactNode {
   if (node.pulse === undefined) return null;
   const { renewals, secondsPerBeat } = node.pulse;
   const seconds = Math.round((now - (renewals.findLast((at) => at <= now) ?? now)) * secondsPerBeat);
   return (
-    <Label x={x + width / 2} y={y + height - 14 - LINE} ink={INK.plain}>
+    <Label x={Math.max(x + 8, kubelet.x - WIDEST_AGE / 2)} y={y + height - 14 - LINE} anchor="start" ink={INK.plain}>
       {switchboardText.lastHeartbeat({ seconds })}
     </Label>
   );
