@@ -29,6 +29,7 @@ test("a write commits on a majority, and one on a cut-off leader is overwritten"
 test.each([
   ["copies-for-a-write", {}, "confirmed", { leader: "etcd-3", copies: 3 }],
   ["a-slow-follower", {}, "confirmed", { copies: 2 }],
+  ["a-slow-follower", { slow: "both" }, "waiting", { copies: 1 }],
   ["who-wins-the-election", {}, "confirmed", { leader: "none", copies: 2 }],
   ["who-wins-the-election", { finish: true }, "confirmed", { leader: "etcd-2", copies: 3 }],
   ["an-unconfirmed-write", {}, "failed", { copies: 0, term: 3 }],

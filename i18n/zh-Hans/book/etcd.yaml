@@ -72,13 +72,13 @@ members-and-quorum/explorable1.title:
   linted: efnbdu
   text: 写入要等多数派
 members-and-quorum/explorable1.caption:
-  source: 9tqiec
-  linted: yrdg2p
-  text: 绿点是成员的回复。看看客户端的写入何时得到确认。
+  source: 3ac2d6
+  linted: ebvmrk
+  text: 绿点是成员的回复。领导者得知数据已有两份，就确认写入。
 members-and-quorum/explorable1.alt:
-  source: 4sphl2
-  linted: v723dg
-  text: 发给 etcd-3 的数据还在路上，领导者就确认了写入。两条链路都慢时，客户端要等到其中一个成员回复。
+  source: 6erw01
+  linted: 6oo96r
+  text: 发给 etcd-3 的数据还在路上，领导者就确认了写入。两条链路都慢时，客户端此刻还在等待。
 members-and-quorum/explorable1.controls.slow.label:
   source: cbxpnm
   linted: z7l221
@@ -92,9 +92,9 @@ members-and-quorum/explorable1.results.0.text:
   linted: zv1uld
   text: '**三个成员中有两个存下，写入就得到确认**，因为已经构成多数派。`etcd-3` 稍后会跟上。'
 members-and-quorum/explorable1.results.1.text:
-  source: 72vby4
-  linted: w4rqlk
-  text: '**等慢链路走完一个来回才确认**，因为只有领导者自己那一份，构不成多数派。'
+  source: s1nhm2
+  linted: 7w773a
+  text: '**客户端还在等待**，因为只有领导者自己那一份，构不成多数派。'
 electing-a-new-leader:
   source: sqdp0e
   linted: 6air0a
@@ -113,9 +113,9 @@ electing-a-new-leader/explorable1.title:
   linted: iinfzl
   text: 心跳一停，跟随者就开始拉票
 electing-a-new-leader/explorable1.caption:
-  source: z5huuz
-  linted: wjswon
-  text: 跟随者外面的圆环是它的计时器，每收到一次心跳就重置。
+  source: 3h6rqp
+  linted: rusa7c
+  text: 跟随者的圆环是它的计时器，每收到一次心跳就重置。每次选举都开始一个新任期。
 electing-a-new-leader/explorable1.alt:
   source: e65o1s
   linted: 4uf78g
@@ -125,9 +125,9 @@ electing-a-new-leader/explorable1.controls.back.label:
   linted: uhzsbx
   text: 旧领导者回来
 electing-a-new-leader/explorable1.results.0.text:
-  source: her0ba
-  linted: alw83m
-  text: '**`etcd-1` 回来后成了跟随者**，因为任期 <<term>> 比它自己的新。'
+  source: w8ke8d
+  linted: z13p1b
+  text: '**`etcd-1` 回来后成了跟随者**，因为它得知已有更新的任期 <<term>>。'
 electing-a-new-leader/explorable1.results.1.text:
   source: 78jisx
   linted: yuqc7u
@@ -152,9 +152,9 @@ how-members-agree-raft/explorable1.title:
   linted: gq9n8i
   text: 日志落后的成员无法当选
 how-members-agree-raft/explorable1.caption:
-  source: o9atsk
-  linted: vabs5b
-  text: 写入期间，`etcd-3` 与领导者断开。随后领导者崩溃。
+  source: uo099w
+  linted: dte4ph
+  text: 日志列出写入过的值。`etcd-3` 错过了写入的 4，随后领导者崩溃。
 how-members-agree-raft/explorable1.alt:
   source: g560mo
   linted: loixt4
@@ -164,9 +164,9 @@ how-members-agree-raft/explorable1.controls.finish.label:
   linted: ivc2em
   text: 等到有成员当选
 how-members-agree-raft/explorable1.results.0.text:
-  source: 1ovvoc
-  linted: 0h9lfo
-  text: '**`etcd-2` 拒绝投票**（✕），因为 `etcd-3` 的日志缺少那次已确认的写入。'
+  source: o59vav
+  linted: 5md4qt
+  text: '**`etcd-2` 拒绝投票**，因为 `etcd-3` 的日志缺少已确认的 4。'
 how-members-agree-raft/explorable1.results.1.text:
   source: 2narbw
   linted: 98qkkw
@@ -187,9 +187,9 @@ network-partitions/explorable1.title:
   linted: 6x1j0z
   text: 同样是超时，结果却有两种
 network-partitions/explorable1.caption:
-  source: ctycjs
-  linted: jk9jjr
-  text: 领导者被隔离了一段时间。日志里的虚线条目尚未提交。
+  source: rbv2fo
+  linted: 8veoux
+  text: 领导者被隔离了一段时间。货架显示已提交的值，日志里的虚线条目尚未提交。
 network-partitions/explorable1.alt:
   source: k0bogn
   linted: znnvoq
@@ -236,9 +236,9 @@ when-quorum-is-lost/explorable1.title:
   linted: trlojp
   text: 落单成员的数据可能已经过时
 when-quorum-is-lost/explorable1.caption:
-  source: k4fxoj
-  linted: qb2zlw
-  text: '`etcd-1` 被隔离。客户端向其他成员写入 0，再从 `etcd-1` 读取。'
+  source: 1il7hu
+  linted: 8omvm0
+  text: '`etcd-1` 错过了写入的 0。两种读取中，只有线性一致读会向多数派核实。'
 when-quorum-is-lost/explorable1.alt:
   source: 5pvjsd
   linted: xexrug
@@ -301,9 +301,9 @@ lost-updates/explorable1.controls.reads.options.1.label:
   linted: juv88t
   text: Bob 已写完
 lost-updates/explorable1.results.0.text:
-  source: 6xt0xt
-  linted: i36esu
-  text: '**只剩一把茶壶，etcd 里却是 <<stored>>**。Ann 的写入抹掉了 Bob 的。'
+  source: gfrgo7
+  linted: bc3thy
+  text: '**etcd 里是 <<stored>>，可 5 − 5 + 1 等于 1**。Ann 的写入抹掉了 Bob 的。'
 lost-updates/explorable1.results.1.text:
   source: 88oau9
   linted: 9l6s72
@@ -448,9 +448,9 @@ snapshot-and-restore/explorable1.title:
   linted: bqg3in
   text: Raft 连错误也照样复制，所以要留快照
 snapshot-and-restore/explorable1.caption:
-  source: sn0hlw
-  linted: t9canu
-  text: 保存快照，卖出一把茶壶，再误把库存改成 0。
+  source: at569z
+  linted: sphuzm
+  text: 卖出一把茶壶，再误把库存改成 0。`backup.db` 是快照。
 snapshot-and-restore/explorable1.alt:
   source: 9logxt
   linted: b4qiy7
@@ -468,13 +468,13 @@ snapshot-and-restore/explorable1.controls.saved.options.1.label:
   linted: f5ywgy
   text: 卖出之后
 snapshot-and-restore/explorable1.results.0.text:
-  source: 327pxn
-  linted: rjcklj
-  text: '**每个成员都存下了错误的值**。从快照恢复能撤销误操作，但卖出的记录也会一起丢失。'
+  source: ftpfs9
+  linted: 3zvnan
+  text: '**每个成员都存下了错误的 0**。恢复快照里的 5 能撤销误操作，但卖出的记录也会一起丢失。'
 snapshot-and-restore/explorable1.results.1.text:
-  source: zv7nfm
-  linted: ds7yoa
-  text: '**每个成员都存下了错误的值**，好在快照里的数量是对的。快照要经常保存。'
+  source: s3qqo4
+  linted: bw0rgl
+  text: '**每个成员都存下了错误的 0**，好在快照里的 4 是对的。快照要经常保存。'
 in-production:
   source: ycv85d
   linted: g0zdfb
@@ -555,9 +555,9 @@ in-production/explorable1.results.6.text:
   linted: nemfmm
   text: '**正在选举**。候选者请求投票，算上自己这一票，它需要 5 票中的 <<quorum>> 票。'
 in-production/explorable1.results.7.text:
-  source: udol3h
-  linted: uqsdrf
-  text: '**心跳停了**。哪个跟随者的计时器先到期，就由它发起选举。'
+  source: ia4fic
+  linted: ognn3e
+  text: '**没有领导者能联系上多数派**。哪个跟随者的计时器先到期，就由它发起选举。'
 in-production/explorable1.results.8.text:
   source: vuj9xb
   linted: td5kne

@@ -198,6 +198,22 @@ leaderIn:
   source: sdr1nc
   linted: 9jg5gr
   text: 领导者，任期 {term}
+term:
+  source: dnwzen
+  linted: 54je0w
+  text: 任期 {term}
+voteRefused:
+  source: f21bqo
+  linted: 74rczg
+  text: 否
+writesPaused:
+  source: 8sfv0a
+  linted: 15nghq
+  text: 写入暂停
+viewOf:
+  source: wu0gqg
+  linted: h8vo8j
+  text: '{name} 所见'
 logName:
   source: 3xb16c
   linted: veg7jk

@@ -25,12 +25,12 @@ const CALL_INKS = { waiting: INK.act, confirmed: INK.cable, refused: INK.wait, f
 const CROSS_SHIFT = 0.08;
 /** With more cuts, the crosses would be behind the members' labels. */
 const CROSSES_MAX = 4;
-/** From the lower edge of the sites to a call that passes below their members. */
-const LANE_RISE = 9;
+/** From the members' area to a call that passes below the sites. */
+const LANE_DROP = 1;
 const VOTES = {
-  ask: { ink: INK.wait, sign: "?" },
-  yes: { ink: INK.good, sign: "✓" },
-  no: { ink: INK.bad, sign: "✕" },
+  ask: { ink: INK.wait, sign: () => "?" },
+  yes: { ink: INK.good, sign: () => "✓" },
+  no: { ink: INK.bad, sign: () => raftText.voteRefused() },
 } as const;
 
 /** The members of a cluster, each with its copy of one key. */
@@ -148,7 +148,7 @@ function Calls({ scene, layout }: Props): ReactNode {
   // With three members, a straight line from a single shop would pass through the nearest.
   const routeOf = (from: Point, to: Point): string => {
     if (scene.members.length !== 3 || shops.length !== 1) return `M${from.x} ${from.y}L${to.x} ${to.y}`;
-    const laneY = sites.length > 0 ? area.y + area.height - LANE_RISE : to.y;
+    const laneY = sites.length > 0 ? area.y + area.height + LANE_DROP : to.y;
     return `M${from.x} ${from.y}H${area.x + 2}V${laneY}H${to.x}V${to.y}`;
   };
   return shops.map(
@@ -199,7 +199,7 @@ function Payload({
   if (scene.members.some(({ name, absence }) => name === to && absence !== undefined)) return null;
   if (value !== undefined) return <Token ink={INK.act} sign={shortValue(value)} />;
   if (kind === "ask" || kind === "yes" || kind === "no")
-    return scene.show.includes("timers") && <Token {...VOTES[kind]} />;
+    return scene.show.includes("timers") && <Token ink={VOTES[kind].ink} sign={VOTES[kind].sign()} />;
   if (kind === "ack") return scene.shops.some(({ status }) => status === "waits") && <circle r={6} fill={INK.good} />;
   const isHeartbeat = scene.members.some(({ name, role }) => name === from && role === "leader");
   return isHeartbeat && scene.show.includes("timers") && <circle r={3.5} fill={INK.act} />;

@@ -39,13 +39,14 @@ export function Teapot({ ink, isMissing = false }: { readonly ink: string; reado
 
 /** Only a win gets confetti. */
 export function Shopper({
-  shop: { status, call },
+  shop: { status, call, steps },
   isWon,
 }: {
   readonly shop: RaftShop;
   readonly isWon: boolean;
 }): ReactNode {
-  const isServed = status === "committed";
+  // In a figure, only a sale hands over a teapot.
+  const isServed = status === "committed" && (steps === undefined || call?.isSale === true);
   return (
     <g key={status} className="raft-shopper" data-mood={status}>
       {Array.from({ length: isWon ? CONFETTI : 0 }, (_, index) => (

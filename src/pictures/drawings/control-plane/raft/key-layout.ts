@@ -124,8 +124,18 @@ function hasFooter(scene: KeyScene): boolean {
   return hasCount || losses.length > 0 || snapshot !== undefined;
 }
 
+/** Where no log takes that line, every member shows its term, and otherwise only a leader. */
+export function hasTermLine(show: KeyScene["show"]): boolean {
+  return show.includes("terms") && !show.includes("logs") && !show.includes("revisions");
+}
+
 function linesOf({ show, goals }: KeyScene): number {
-  return show.includes("revisions") || show.includes("logs") || goals.some(({ kind }) => kind === "stale-read") ? 2 : 1;
+  return show.includes("revisions") ||
+    show.includes("logs") ||
+    hasTermLine(show) ||
+    goals.some(({ kind }) => kind === "stale-read")
+    ? 2
+    : 1;
 }
 
 export function columnOf(box: Box, index: number, count: number): Box {

@@ -8,7 +8,7 @@ import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { KeyButton } from "./key-button.tsx";
 import { Teapot } from "./key-figures.tsx";
-import { type KeyLayout, LINE_HEIGHT } from "./key-layout.ts";
+import { hasTermLine, type KeyLayout, LINE_HEIGHT } from "./key-layout.ts";
 import type { KeyScene, DrawnMember } from "./key-model.ts";
 
 interface Props {
@@ -27,23 +27,23 @@ export const POWER = "M0-6.5V0M-3.8-4A5.5 5.5 0 1 0 3.8-4";
 const SCISSORS = "M-4-7 2.5 2.5M4-7-2.5 2.5M-4 2a2.2 2.2 0 1 0 .01 0M4 2a2.2 2.2 0 1 0 .01 0";
 const RECONNECT = "M-6 0H6M0-6V6";
 /** A site without power, in either theme. */
-export const NIGHT = { fill: "#08090f", ink: "#e4e6ee" };
+export const NIGHT = { fill: "#08090f", ink: "#e4e6ee", dimInk: "#8d93a6" };
 const MINUS = "M-6 0H6";
-const DETAILS_WIDTH = 80;
 const LOGGED_MAX = 3;
 /** Keeps a switch below the name of even the smallest member. */
 const SWITCH_DROP = 20;
 
 export function statusOf({ absence, role, term = 0 }: DrawnMember, { show }: KeyScene): string {
   if (absence !== undefined) return raftText[absence]();
-  if (role === "leader" && show.includes("terms")) return raftText.leaderIn({ term });
+  if (role === "leader" && show.includes("terms") && !hasTermLine(show)) return raftText.leaderIn({ term });
   if (role === "leader" || role === "follower" || role === "learner") return raftText[role]();
   return role?.endsWith("candidate") === true ? raftText.candidate() : "";
 }
 
-export function detailsOf({ revision = 0, writes = [] }: DrawnMember, { show }: KeyScene): readonly string[] {
+export function detailsOf({ revision = 0, term = 0, writes = [] }: DrawnMember, { show }: KeyScene): readonly string[] {
   const values = writes.slice(-LOGGED_MAX).map(({ value }) => shortValue(value));
   return [
+    ...(hasTermLine(show) ? [raftText.term({ term })] : []),
     ...(show.includes("revisions") ? [raftText.revision({ revision })] : []),
     ...(show.includes("logs") ? [raftText.log({ values: values.join(", ") })] : []),
   ];
@@ -64,7 +64,12 @@ export function KeyHolder({ member, scene, layout, backing }: HolderProps): Reac
   const { radius, isFlat } = layout;
   const tone = toneOf(member);
   const isLeader = tone === "act";
-  const ink = isLeader ? "var(--on-act)" : "var(--tone)";
+  const isUnpowered = layout.sites.some(({ hosts, hasLostPower }) => hasLostPower && hosts.includes(name));
+  const [fill, ink] = isLeader
+    ? [INK.act, "var(--on-act)"]
+    : isUnpowered
+      ? [NIGHT.fill, NIGHT.dimInk]
+      : ["var(--tone-soft)", "var(--tone)"];
   if (member.state === undefined) return <Unstarted radius={radius} />;
   if (scene.sites.length > 0 && member.id === undefined)
     return <circle r={radius} fill="none" stroke={INK.edge} strokeDasharray="4 5" />;
@@ -72,7 +77,7 @@ export function KeyHolder({ member, scene, layout, backing }: HolderProps): Reac
     <g data-tone={tone} className="raft-pop">
       <circle
         r={radius}
-        fill={isLeader ? INK.act : "var(--tone-soft)"}
+        fill={fill}
         stroke={absence === undefined ? "var(--tone-line)" : INK.edge}
         strokeWidth={1.5}
         strokeDasharray={absence && "4 5"}
@@ -134,7 +139,13 @@ function Details({ member, scene, layout: { radius }, backing }: HolderProps): R
   return lines.map((line, index) => (
     <g key={index} transform={placeAt({ x: 0, y: radius + 14 + index * LINE_HEIGHT })}>
       {/* Links pass behind the text. */}
-      <rect x={-DETAILS_WIDTH / 2} y={-LINE_HEIGHT / 2} width={DETAILS_WIDTH} height={LINE_HEIGHT} fill={backing} />
+      <rect
+        x={-widthOf(line) / 2 - 3}
+        y={-LINE_HEIGHT / 2}
+        width={widthOf(line) + 6}
+        height={LINE_HEIGHT}
+        fill={backing}
+      />
       {index === logLine ? (
         <Log member={member} />
       ) : (

@@ -25,7 +25,8 @@ const WOOD = "#a9743f";
 const SHELF = { columns: 3, places: 6 };
 const ROW = 29;
 const STEP_ROW = 17;
-const STEP_MARKS = { waiting: "", confirmed: " ✓", refused: " ✕", failed: " ✕" };
+/** A call that has timed out may still have taken effect. */
+const STEP_MARKS = { waiting: "", confirmed: " ✓", refused: " ✕", failed: " ?" };
 const STEP_INKS = { waiting: INK.act, confirmed: INK.plain, refused: INK.bad, failed: INK.bad };
 const TEXT_HEIGHT = 54;
 /** Below the shelf or the customer, for the label of a goal. */
@@ -91,6 +92,11 @@ export function Stall({ shop, scene, box, isWon }: Props & { readonly isWon: boo
   const { scale, speech, buttons, ...at } = measure({ shop, box, scene });
   const { name, revision, status, steps = [] } = shop;
   const hasRevision = scene.show.includes("revisions") && revision !== undefined;
+  // A single shop's shelf is what etcd holds, and a seller's only what that client knows.
+  const isSeller = shop.member !== undefined;
+  const isFigure = shop.steps !== undefined;
+  const title = isSeller && isFigure ? raftText.viewOf({ name }) : name;
+  const isUnknown = shop.stock === undefined && (isSeller || !isFigure);
   const line = { x: 0, room: box.width, font: box.width < FULL.width ? undefined : "bold" } as const;
   return (
     <g transform={placeAt(at)} style={isWon && HARMS.has(status) ? WANTED_STYLE : undefined}>
@@ -98,15 +104,20 @@ export function Stall({ shop, scene, box, isWon }: Props & { readonly isWon: boo
         {...line}
         y={-10}
         ink={INK.plain}
-        text={hasRevision ? `${name}: ${raftText.revision({ revision })}` : name}
+        text={hasRevision ? `${name}: ${raftText.revision({ revision })}` : title}
       />
       <g transform={`scale(${scale})`}>
         <Showcase stock={shop.stock} acceptsWrites={scene.acceptsWrites} />
       </g>
-      {(!scene.acceptsWrites || shop.stock === undefined) && scale > 0.5 && (
-        <Label x={0} y={scale * 56} font="bold" ink={scene.acceptsWrites ? INK.plain : NIGHT.ink}>
-          {scene.acceptsWrites ? "?" : raftText.noWrites()}
-        </Label>
+      {(!scene.acceptsWrites || isUnknown) && scale > 0.5 && (
+        <Text
+          x={0}
+          y={scale * 56}
+          room={scale * FULL.width - 12}
+          font="bold"
+          ink={scene.acceptsWrites ? INK.plain : NIGHT.ink}
+          text={scene.acceptsWrites ? "?" : [raftText.writesPaused(), raftText.noWrites()]}
+        />
       )}
       <Text {...line} y={speech} ink={INKS[status] ?? INK.plain} text={speechOf(shop)} />
       <g transform={`translate(0 ${speech + 12 + 22 * scale}) scale(${scale})`}>
