@@ -88,24 +88,21 @@ export function speechOf({ status, call }: RaftShop): string {
     : raftText[status]();
 }
 
+/** A single shop's shelf is what etcd holds, and a seller's only what that client knows. */
+function titleOf({ name, member, revision, steps }: RaftShop, { show }: KeyScene): string {
+  if (show.includes("revisions") && revision !== undefined) return `${name}: ${raftText.revision({ revision })}`;
+  return member !== undefined && steps !== undefined ? raftText.viewOf({ name }) : name;
+}
+
 export function Stall({ shop, scene, box, isWon }: Props & { readonly isWon: boolean }): ReactNode {
   const { scale, speech, buttons, ...at } = measure({ shop, box, scene });
-  const { name, revision, status, steps = [] } = shop;
-  const hasRevision = scene.show.includes("revisions") && revision !== undefined;
-  // A single shop's shelf is what etcd holds, and a seller's only what that client knows.
-  const isSeller = shop.member !== undefined;
-  const isFigure = shop.steps !== undefined;
-  const title = isSeller && isFigure ? raftText.viewOf({ name }) : name;
-  const isUnknown = shop.stock === undefined && (isSeller || !isFigure);
+  const { status, steps = [] } = shop;
+  // In a figure, a single shop has no stock only while the key does not exist.
+  const isUnknown = shop.stock === undefined && (shop.member !== undefined || shop.steps === undefined);
   const line = { x: 0, room: box.width, font: box.width < FULL.width ? undefined : "bold" } as const;
   return (
     <g transform={placeAt(at)} style={isWon && HARMS.has(status) ? WANTED_STYLE : undefined}>
-      <Text
-        {...line}
-        y={-10}
-        ink={INK.plain}
-        text={hasRevision ? `${name}: ${raftText.revision({ revision })}` : title}
-      />
+      <Text {...line} y={-10} ink={INK.plain} text={titleOf(shop, scene)} />
       <g transform={`scale(${scale})`}>
         <Showcase stock={shop.stock} acceptsWrites={scene.acceptsWrites} />
       </g>

@@ -14,6 +14,7 @@ import type { RelayPod } from "./model.ts";
 import { isDone, nodeOfNewPod, phaseAt, type RelayMoment, RESULT_BEATS, visitFor } from "./status.ts";
 
 type Props = RelayMoment & { readonly tray: RelayTray };
+type StallContent = "none" | "gone" | "pod";
 
 /** How long a new Pod takes from its kubelet to its stall. */
 const MOVE_IN_BEATS = 0.9;
@@ -84,6 +85,11 @@ function Stall({ seat, ...props }: Props & { readonly seat: RelaySeat }): ReactN
   return isSecret ? null : <TakenStall seat={seat} pod={pod} {...props} />;
 }
 
+function contentOf(movedShare: number, isGone: boolean): StallContent {
+  if (movedShare < 1) return "none";
+  return isGone ? "gone" : "pod";
+}
+
 function TakenStall({ seat, pod, ...props }: Props & { readonly seat: RelaySeat; readonly pod: RelayPod }): ReactNode {
   const { tray, data, now } = props;
   const { radius, x, y } = seat;
@@ -102,19 +108,20 @@ function TakenStall({ seat, pod, ...props }: Props & { readonly seat: RelaySeat;
         </g>
       )}
       {request && <ResultBadge x={x + radius * 1.1} y={y + radius * 0.7} isGood={request.isServed} scale={0.7} />}
-      {!tray.isStacked && <Sign {...props} seat={seat} content={share < 1 ? "none" : isGone ? "gone" : "pod"} />}
+      <Sign {...props} seat={seat} content={contentOf(share, isGone)} />
     </>
   );
 }
 
 /** The stall shows what is true, and with heartbeats, the sign above it says what the control plane believes. */
 function Sign({
-  tray: { node },
+  tray: { node, isStacked },
   seat,
   content,
   data,
   now,
-}: Props & { readonly seat: RelaySeat; readonly content: "none" | "gone" | "pod" }): ReactNode {
+}: Props & { readonly seat: RelaySeat; readonly content: StallContent }): ReactNode {
+  if (isStacked) return null;
   const sign = (text: string, ink: string): ReactNode => (
     <Label x={seat.x} y={seat.y - seat.radius * 1.7 - 9} ink={ink} font="bold">
       {text}
