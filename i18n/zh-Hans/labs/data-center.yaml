@@ -362,33 +362,33 @@ quiz.same-rack.explanations.none:
   linted: aiq1um
   text: 服务器之间没有直连链路，每台都只连着本机架的交换机。
 quiz.shared-vip.stem:
-  source: y49re6
-  linted: rxb5dr
-  text: 路由器用 ECMP 把发往某个 VIP 的流量分给三台调度器。调度器收到的数据包，目的地址是什么？
+  source: sjde60
+  linted: 12p0zd
+  text: 路由器用 ECMP 把发往某个地址的流量分给三台 LVS 机器。其中一台收到的数据包，目的地址是什么？
 quiz.shared-vip.options.own:
-  source: rn9r6d
-  linted: qvq7t9
-  text: 这台调度器自己的地址
+  source: a3yx5z
+  linted: iyb1um
+  text: 这台机器自己的地址
 quiz.shared-vip.options.vip:
   source: 6uts4m
   linted: a7l406
   text: 客户端访问的那个地址
 quiz.shared-vip.options.server:
-  source: 0cdxtx
-  linted: zga12f
-  text: 某台真实服务器的地址
+  source: a940a2
+  linted: n1abuy
+  text: 它的某个后端的地址
 quiz.shared-vip.explanations.own:
   source: 8ndgtm
   linted: 4wk0g8
   text: 路由器只用这个地址来找下一跳，并不改写数据包。
 quiz.shared-vip.explanations.vip:
-  source: d7rzyl
-  linted: i78111
-  text: 路由转发不改变目的地址，正因如此，每台调度器自己都必须配上 VIP。
+  source: m2v0em
+  linted: vhbwlj
+  text: 路由转发不改变目的地址，正因如此，三台机器必须共用这个地址。
 quiz.shared-vip.explanations.server:
-  source: nqo95k
-  linted: eqxns8
-  text: 选择真实服务器是调度器的事，路由器对它们一无所知。
+  source: 86qwuy
+  linted: 12euow
+  text: 选择后端是 LVS 在四层做的事，路由器对后端一无所知。
 quiz.not-announced.stem:
   source: r84bjp
   linted: d8kh5g

@@ -98,6 +98,7 @@ shared-vip:
   right: vip
   misconceptions:
     { own: load-balancing/balancers-rewrite-addresses, server: load-balancing/balancers-rewrite-addresses }
+  section: all-four-layers-in-one-request
 
 not-announced:
   options: [pool, rules, announcement]

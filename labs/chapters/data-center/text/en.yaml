@@ -82,15 +82,15 @@ quiz:
       core: The core routes between subnets, and this packet never leaves the subnet of its rack.
       none: Servers have no links to each other. Each is connected only to the switch of its rack.
   shared-vip:
-    stem: A router spreads traffic for one VIP over three directors with ECMP. Which address is the destination of the packets that a director receives?
+    stem: A router spreads traffic for one address over three LVS machines with ECMP. Which address is the destination of the packets that such a machine receives?
     options:
-      own: That director's own address
+      own: That machine's own address
       vip: The one that the client called
-      server: A real server's address
+      server: That of one of its backends
     explanations:
       own: The router uses that address only to find the next hop. It does not rewrite the packet.
-      vip: Routing leaves the destination unchanged, which is why every director must have the VIP itself.
-      server: Choosing a real server is the job of the director. The router knows nothing about them.
+      vip: Routing leaves the destination unchanged, which is why all three machines must share that address.
+      server: Choosing a backend is the job of LVS, at layer 4. The router knows nothing about the backends.
   not-announced:
     stem: MetalLB has given a Service an address in the nodes' subnet. Pods can reach that address, but another machine on the subnet gets no ARP reply for it. What is missing?
     options:
