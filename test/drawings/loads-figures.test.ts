@@ -9,11 +9,12 @@ import { run, specs } from "./play.ts";
 
 const loadsOf = (id: string, settings = {}) => run(id, settings).pictures[0] as Loads;
 
+function markupAt(data: Loads, share: number) {
+  return renderToStaticMarkup(createElement(Drawing, { data, share, size: { width: 700, height: 340 } } as never));
+}
+
 function numbersAt(data: Loads, share: number, pattern: RegExp) {
-  const markup = renderToStaticMarkup(
-    createElement(Drawing, { data, share, size: { width: 700, height: 340 } } as never),
-  );
-  return [...markup.matchAll(pattern)].map((match) => Number(match[1]));
+  return [...markupAt(data, share).matchAll(pattern)].map((match) => Number(match[1]));
 }
 
 const openAt = ({ orders }: Loads, pod: string, time: number) =>
@@ -36,6 +37,7 @@ test.each([
   ["a-port-on-every-node", { type: "ClusterIP" }, { failed: 6 }],
   ["one-address-for-all-nodes", {}, { servers: 3, failed: 0 }],
   ["read-the-request", {}, { servers: 3, showsTrouble: false }],
+  ["read-the-request", { entry: "LoadBalancer" }, { servers: 2, failed: 0, showsTrouble: true }],
 ])("%s with %j", (id, settings, facts) => {
   expect(run(id, settings).values).toMatchObject(facts);
 });
@@ -52,6 +54,23 @@ test.each([
 ])("%s counts the picks so far", (id, counts) => {
   const data = loadsOf(id);
   expect([0, 0.5, 1].flatMap((share) => numbersAt(data, share, />(\d+) picks?</g))).toEqual(counts);
+});
+
+test.each([
+  ["only-ready-endpoints", ["not ready"]],
+  ["round-robin", ["Service api-pods", "headless"]],
+  ["read-the-request", ["api.example/v1 → api", "blog.example/ → blog"]],
+])("%s shows what decides", (id, labels) => {
+  const markup = markupAt(loadsOf(id), 1);
+  expect(labels.filter((label) => !markup.includes(`>${label}<`))).toEqual([]);
+});
+
+test("at layer 4, no connection leads to two Pods", () => {
+  const { orders } = loadsOf("read-the-request", { entry: "LoadBalancer" });
+  const podCounts = [...Map.groupBy(orders, ({ connection }) => connection).values()].map(
+    (own) => new Set(own.map(({ pod }) => pod)).size,
+  );
+  expect(Math.max(...podCounts)).toBe(1);
 });
 
 test("the load balancer picks both nodes, but only the proxy's own for a Service with the policy Local", () => {

@@ -59,9 +59,9 @@ one-pod-gets-everything/explorable1.title:
   linted: l3nwze
   text: 每来一条新连接，Service 就重选一次
 one-pod-gets-everything/explorable1.caption:
-  source: 08xxmn
-  linted: jj3cy9
-  text: 现在，客户端每发完一个请求就关闭连接。
+  source: wgzayv
+  linted: u5gw75
+  text: 现在，客户端每发完一个请求就关闭连接。虚线表示已关闭的连接。
 one-pod-gets-everything/explorable1.alt:
   source: lv4w3d
   linted: 3u72m3
@@ -117,9 +117,9 @@ four-layers-in-every-request/explorable1.title:
   linted: r9kgmx
   text: 七层代理把一条连接变成多条
 four-layers-in-every-request/explorable1.caption:
-  source: ey9ozx
-  linted: ddxvhh
-  text: 客户端又只用一条连接了，但这条连接到 nginx 为止。
+  source: x1dyxr
+  linted: cvx9c6
+  text: 客户端又只用一条连接了，但这条连接到 nginx 为止。nginx 也有自己的 Service。
 four-layers-in-every-request/explorable1.alt:
   source: dhazej
   linted: d65c9v
@@ -169,17 +169,17 @@ choose-the-pods-directly/explorable1.title:
   linted: a1g63l
   text: 有了各个 Pod 的地址，代理就能让它们轮流处理
 choose-the-pods-directly/explorable1.caption:
-  source: kh13zl
-  linted: aureb5
-  text: 箭头指着当前轮到的地址。
+  source: fs25y1
+  linted: wws9eq
+  text: 现在 nginx 解析一个无头 Service，自己在它的 Pod 中挑选。
 choose-the-pods-directly/explorable1.alt:
   source: v26kc5
   linted: joqori
   text: nginx 记着三个 Pod 的地址，每来一个请求就发给下一个。每个 Pod 收到四个。
 choose-the-pods-directly/explorable1.results.0.text:
-  source: 2d325d
-  linted: 1rgzo6
-  text: '**每个 Pod 正好收到 <<most>> 个请求**。这三个地址是 nginx 通过无头 Service 得到的。'
+  source: s4lzhu
+  linted: bmjueh
+  text: '**每个 Pod 正好收到 <<most>> 个请求**，因为不再靠运气。'
 choose-the-pods-directly/explorable2.title:
   source: ezmy3q
   linted: 9h4kf4
@@ -189,9 +189,9 @@ choose-the-pods-directly/explorable2.caption:
   linted: ug5xu0
   text: 一次发布把三个 Pod 全换掉了。
 choose-the-pods-directly/explorable2.alt:
-  source: cdmha2
-  linted: jw41t6
-  text: nginx 记着的三个地址都划掉了。请求全部失败，三个换了地址的新 Pod 却闲着。
+  source: faceih
+  linted: yju11f
+  text: nginx 记着的三个地址已经不属于任何 Pod。请求全部失败，三个换了地址的新 Pod 却闲着。
 choose-the-pods-directly/explorable2.results.0.text:
   source: 4ah5ha
   linted: 4jc72a
@@ -218,9 +218,9 @@ least-connections/explorable1.title:
   linted: 5ol44l
   text: Pod 再慢，轮询也照样给它派活
 least-connections/explorable1.caption:
-  source: o56swh
-  linted: h3jl7c
-  text: 现在，请求会留在杯子里，直到 Pod 作出响应。
+  source: my3nvn
+  linted: t1b7un
+  text: nginx 已拿到新地址。现在，请求会留在杯子里，直到 Pod 作出响应。
 least-connections/explorable1.alt:
   source: rrgua8
   linted: s3xsje
@@ -283,9 +283,9 @@ from-outside/explorable1.controls.type.label:
   linted: nih91u
   text: Service 类型
 from-outside/explorable1.results.0.text:
-  source: y2ts9o
-  linted: orgjal
-  text: '**<<failed>> 条连接全被拒绝**。ClusterIP 只能在集群内部使用。'
+  source: 2aefku
+  linted: tflvp4
+  text: '**<<failed>> 条连接全被拒绝**。这种类型不会在节点上开放端口。'
 from-outside/explorable1.results.1.text:
   source: 9dd7eh
   linted: 52lfcf
@@ -303,9 +303,9 @@ from-outside/explorable2.alt:
   linted: 7obcpg
   text: 访客连接 203.0.113.11。负载均衡器把每条连接转给两个节点之一，节点再转给三个 Pod 之一。
 from-outside/explorable2.results.0.text:
-  source: 7uk89f
-  linted: flcla8
-  text: '**访客只需要知道一个地址**。但这仍是四层，它的 80 端口只能给一个网站用。'
+  source: 268j2p
+  linted: lfblfa
+  text: '**访客只需要知道一个地址**，不必再记节点和它的端口。'
 ingress:
   source: l7xwno
   linted: 8nhqwj
@@ -338,17 +338,25 @@ ingress/explorable1.title:
   linted: k9jlw6
   text: Ingress 让多个网站共用一个地址
 ingress/explorable1.caption:
-  source: fev29j
-  linted: 5tcq4h
-  text: 负载均衡器后面有个七层代理，会读取每个请求的主机名。
+  source: boe0kk
+  linted: c1yaql
+  text: 第二个网站是博客，访客用和 API 相同的地址访问它。
 ingress/explorable1.alt:
-  source: d2xwnw
-  linted: 08ctek
-  text: 发往 api.example 和 blog.example 的请求经过同一个负载均衡器，到达 Ingress 控制器的代理，再由它发给各自网站的 Pod。
+  source: 7mme0d
+  linted: r5ziur
+  text: 发往 api.example 和 blog.example 的请求经过同一个负载均衡器，到达 Ingress 控制器的代理，再由它发给各自网站的 Pod。如果只用 Service，所有请求都会落到 API 上。
+ingress/explorable1.controls.entry.label:
+  source: nmd0xm
+  linted: c80uzh
+  text: 入口
 ingress/explorable1.results.0.text:
-  source: ubqzzi
-  linted: 1436rr
-  text: '**代理按主机名和路径分拣请求**，Pod 的地址则由控制器随时更新。'
+  source: nclhb5
+  linted: cnykj3
+  text: '**博客的请求落到了 API 上**，因为四层读不到主机名。'
+ingress/explorable1.results.1.text:
+  source: vkzzi7
+  linted: 4ceinu
+  text: '**每个请求都到了自己的网站**，因为代理会读取主机名，再按 Ingress 转发。'
 playground:
   source: yguup5
   linted: a4ut4s
@@ -363,9 +371,9 @@ playground/explorable1.title:
   linted: h2olkf
   text: 为什么请求全落在一个 Pod 上
 playground/explorable1.caption:
-  source: 11biu8
-  linted: 9ehuow
-  text: 别让任何一个杯子溢出来。
+  source: dy3494
+  linted: 9o27hu
+  text: 有一个 Pod 很慢。别让任何一个杯子溢出来。
 playground/explorable1.alt:
   source: 9q8alr
   linted: 4yu7td

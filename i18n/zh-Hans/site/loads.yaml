@@ -10,6 +10,22 @@ proxy:
   source: bs949h
   linted: 694ewo
   text: '{layer} 层代理'
+atLayer:
+  source: n4pl1i
+  linted: 26jzqt
+  text: '{name}，{layer} 层'
+headless:
+  source: w5slzp
+  linted: 0wi3jq
+  text: 无头
+lookup:
+  source: 7nmn09
+  linted: 4rre3w
+  text: 启动时查询 DNS
+gone:
+  source: xs48qm
+  linted: 0neb13
+  text: '{ip} 失效'
 protocolProxy:
   source: 942qfq
   linted: 8bnft2
@@ -150,6 +166,10 @@ callsOld:
   source: jbfan8
   linted: p1u8dq
   text: '{ip} 没有响应'
+callsAllOld:
+  source: pmgrq1
+  linted: tw5v4c
+  text: 旧地址都没有响应
 noResponse:
   source: mlbwov
   linted: 5fulu2

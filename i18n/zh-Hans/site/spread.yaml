@@ -19,6 +19,6 @@ idle:
   linted: y0d900
   text: 空闲
 ownConnections:
-  source: x10bwp
-  linted: yo2q19
-  text: 各用一条连接
+  source: vfyd7z
+  linted: 18e7sk
+  text: 每个请求一条连接

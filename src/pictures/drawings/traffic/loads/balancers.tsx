@@ -56,13 +56,11 @@ export function Balancers({ loads, layout }: LoadsScene): ReactNode {
 
 export function Proxies({ loads, layout }: LoadsScene): ReactNode {
   return loads.proxies.map((proxy, index) => {
-    // A level's Service finds the proxy by this label.
-    const names = [...(loads.isFigure ? [] : [`app: ${proxy.name}`]), proxy.name];
     return (
       <Station
         key={proxy.name}
         box={layout.proxies[index] ?? layout.hub}
-        names={proxy.kind === "ingress" ? [loadsText.controller()] : names}
+        names={proxy.kind === "ingress" ? [loadsText.controller()] : proxyNames(loads, proxy)}
         note={roleOf(loads, proxy)}
         ink={inkOf(proxy)}
       />
@@ -93,7 +91,14 @@ export function roleOf({ upstream }: Loads, { isReady, isSelected, layer }: Load
   return method === undefined ? loadsText.proxy({ layer }) : loadsText[METHOD_TEXTS[method]]();
 }
 
-function serviceNames(name: string): readonly string[] {
+function proxyNames({ isFigure, upstream }: Loads, { name, layer }: LoadProxyMark): readonly string[] {
+  // A level's Service finds the proxy by this label.
+  if (!isFigure) return [`app: ${name}`, name];
+  // The algorithm has taken the layer's line.
+  return upstream?.kind === "pods" ? [loadsText.atLayer({ name, layer }), name] : [name];
+}
+
+export function serviceNames(name: string): readonly string[] {
   return [`Service ${name}`, "Service"];
 }
 

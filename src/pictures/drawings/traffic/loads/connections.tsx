@@ -6,15 +6,13 @@ import { INK } from "../../kit/shapes/strokes.tsx";
 import { boxesOf } from "./layout-entrances.ts";
 import { failurePoint, podX, type LoadsScene } from "./layout.ts";
 import type { OrderMark } from "./model.ts";
-import type { ShownOrder } from "./moment.ts";
+import { DROP, type ShownOrder } from "./moment.ts";
 
 interface Leg {
   readonly curve: Curve;
   readonly isSplit: boolean;
 }
 
-/** The share of its way after which an order has left its last leg, and drops into its cup. */
-export const DROP = 0.8;
 const BUNDLE_WIDTH = 30;
 const STRAND = { min: 1, max: 15, gap: 2.5, stagger: 31 };
 
@@ -41,7 +39,7 @@ export function legsOf(scene: LoadsScene, order: OrderMark): readonly Leg[] {
     loads.service === "" ? [[layout.client, service, service, proxy]] : [first, sCurve(service, proxy)];
   return [
     ...toProxy.map((curve) => ({ curve, isSplit: false })),
-    ...(proxy.x === hub.x ? [] : [{ curve: straightCurve(proxy, hub), isSplit }]),
+    ...(box === layout.hub ? [] : [{ curve: straightCurve(proxy, hub), isSplit }]),
     { curve: sCurve({ ...hub, y: hub.y + 12 }, end), isSplit },
   ];
 }
@@ -72,7 +70,10 @@ export function progressOn(
   return legs.map((leg, index) => ({ ...leg, reach: progress(passed, lengthOf(index), lengthOf(index + 1)) }));
 }
 
-/** A lab shows all connections at once. In a figure, each grows with its first order, and in a stream it closes again. */
+/**
+ * A lab shows all connections at once. In a figure, each grows with its first order, and one for a single order is dashed
+ * once that is served. A stream has only the open ones, so a proxy has as many to a Pod as that Pod's cup has orders.
+ */
 export function Connections({ shown, ...scene }: LoadsScene & { readonly shown: readonly ShownOrder[] }): ReactNode {
   const { orders, stream, isFigure } = scene.loads;
   const all = orders.map((order, index) => ({ order, index, way: isFigure ? (shown[index]?.way ?? 0) : 1 }));
@@ -81,7 +82,8 @@ export function Connections({ shown, ...scene }: LoadsScene & { readonly shown: 
       path: pathOf([curve]),
       angle: Math.atan2(2 * (curve[3].y - curve[0].y), curve[3].x - curve[0].x),
       isSplit,
-      reach,
+      reach: stream !== undefined && isSplit && one.way < DROP ? 0 : reach,
+      isServed: one.way === 1,
       strand: isSplit ? one.index : one.order.connection,
     })),
   );
@@ -97,6 +99,7 @@ export function Connections({ shown, ...scene }: LoadsScene & { readonly shown: 
     return strands.map((strand, index) => {
       const shift = (index - (count - 1) / 2) * step;
       const reach = Math.max(...strand.map((use) => use.reach));
+      const isClosed = isFigure && stream === undefined && strand.length === 1 && strand[0]?.isServed === true;
       return (
         <g
           key={`${path} ${index}`}
@@ -109,6 +112,7 @@ export function Connections({ shown, ...scene }: LoadsScene & { readonly shown: 
             strokeWidth={thickness}
             opacity={isFigure ? 0.5 : 0.35}
             strokeLinecap="butt"
+            {...(isClosed && { strokeDasharray: "8 5", strokeDashoffset: index * STRAND.stagger })}
             {...(reach < 1 && { pathLength: 1, strokeDasharray: `${reach} 2` })}
           />
           {isFigure ? null : (

@@ -78,11 +78,11 @@ export function Drawing({ data: loads, size, share, verdict, ...handles }: Drawi
 
 const BAD_GATEWAY = 502;
 
-function failureOf({ orders, upstream }: Loads): string {
+function failureOf({ orders, upstream, isFigure }: Loads): string {
   const status = orders.find(({ pod }) => pod === "")?.status;
   if (status === undefined) return "";
   if (upstream?.kind === "loop") return loadsText.callsItself();
-  if (upstream?.kind === "gone") return loadsText.callsOld({ ip: upstream.ip });
+  if (upstream?.kind === "gone") return isFigure ? loadsText.callsAllOld() : loadsText.callsOld({ ip: upstream.ip });
   if (upstream !== undefined && "port" in upstream && [0, BAD_GATEWAY].includes(status))
     return loadsText.calls({ port: String(upstream.port) });
   return status === 0 ? loadsText.noResponse() : `HTTP ${status}`;

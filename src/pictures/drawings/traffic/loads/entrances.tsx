@@ -2,13 +2,17 @@
 // but no Service has is dashed.
 import type { ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
-import { centerOf, pathOf, sCurve } from "../../../views/geometry.ts";
+import { centerOf, pathOf, type Point, sCurve } from "../../../views/geometry.ts";
 import { NodeTray } from "../../kit/cluster/node-tray.tsx";
-import { INK } from "../../kit/shapes/strokes.tsx";
-import { Client, Proxies, Station } from "./balancers.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Client, Proxies, serviceNames, Station } from "./balancers.tsx";
 import { colorOf } from "./cups.tsx";
 import type { LoadsScene } from "./layout.ts";
 import type { Entrance, Loads } from "./model.ts";
+
+const CARD = { gap: 10, padding: 5, slack: 20 };
 
 /** They lie below everything else, with lines from a load balancer that may pick any node. */
 export function Nodes({ loads: { entrances }, layout }: LoadsScene): ReactNode {
@@ -44,8 +48,7 @@ export function Entrances({ loads, layout }: LoadsScene): ReactNode {
         ports.map((port) => {
           const { address, service } = port;
           const box = boxes.ports.get(address);
-          const names =
-            service === undefined ? [loadsText.closed()] : [`Service ${service.name}`, service.name, "Service"];
+          const names = service === undefined ? [loadsText.closed()] : portNames(loads, service.name);
           const note = [loadsText.port({ port: address }), address];
           return (
             box && (
@@ -55,6 +58,48 @@ export function Entrances({ loads, layout }: LoadsScene): ReactNode {
         }),
       )}
       <Proxies loads={loads} layout={layout} />
+      {loads.isFigure && <Rules loads={loads} layout={layout} />}
+    </>
+  );
+}
+
+/** A figure has one Service, whose kind matters more than its name. */
+function portNames({ isFigure }: Loads, name: string): readonly string[] {
+  return isFigure ? serviceNames(name) : [`Service ${name}`, name, "Service"];
+}
+
+/** The Ingress's rules, on a card beside the proxy that follows them. */
+function Rules({ loads: { rules }, layout }: LoadsScene): ReactNode {
+  const named = useNames();
+  const [proxy] = layout.proxies;
+  if (proxy === undefined || rules.length === 0) return null;
+  const lines = rules.map(({ url, service }) => `${url} → ${service}`);
+  const width = Math.max(...lines.map((line) => widthOf(line, "code"))) + CARD.slack;
+  const height = LINE * (lines.length + 1) + CARD.padding;
+  const card = {
+    x: proxy.x + proxy.width + CARD.gap,
+    y: proxy.y + proxy.height - height,
+    width,
+    height,
+  };
+  const lineAt = (index: number): Point => ({
+    x: card.x + CARD.padding,
+    y: card.y + CARD.padding / 2 + (index + 0.5) * LINE,
+  });
+  return (
+    <>
+      <path d={`M${card.x} ${centerOf(proxy).y}h${-CARD.gap}`} stroke={INK.cable} />
+      <rect {...card} rx={3} fill={INK.paper} stroke={INK.cable} />
+      <Label {...lineAt(0)} anchor="start" font="bold" ink={INK.cable}>
+        Ingress
+      </Label>
+      {rules.map(({ url, service }, index) => (
+        <g key={url} {...named(service)}>
+          <Label {...lineAt(index + 1)} anchor="start" font="code" ink="var(--name-color)">
+            {lines[index]}
+          </Label>
+        </g>
+      ))}
     </>
   );
 }

@@ -19,7 +19,7 @@ export interface LoadsLayout extends Size {
   readonly isFlat: boolean;
   readonly client: Point;
   readonly service: Box;
-  /** The middle of the second row, below which the connections fan out. */
+  /** The middle of the last row, below which the connections fan out. */
   readonly hub: Box;
   readonly proxies: readonly Box[];
   readonly entrances: EntrancesLayout | undefined;
@@ -51,19 +51,14 @@ const POD_RADIUS = { cramped: 14, figure: 18, roomy: 22 };
 const GOAL_HEIGHT = LINE + 4;
 /** The faces in the lowest row of a heap that lies on a full cup. */
 const HEAP_BASE = 5;
-/** The open orders for which there is room above a full cup. */
-const STREAM_OVERFLOW = 2;
+/** In a figure, the Service that a proxy calls lies this far below it. */
+const THIRD_ROW = 62;
 
 export function layOut(loads: Loads, size: Size): LoadsLayout {
   const { width, height } = size;
   const isFlat = height < FLAT_BELOW[loads.entrances === undefined ? "inside" : "outside"];
   const isRoomy = height >= ROOMY_FROM;
-  const boxAt = (x: number, y: number): Box => around({ x, y }, Math.min(BOX_WIDTH_MAX, width * 0.3), 38);
-  const row = isRoomy || loads.isFigure ? 92 : 76;
-  const hub = boxAt(width / 2, row);
-  const service = boxAt(width / 2, 20);
-  const side = hub.width / 2 + (width - 3 * hub.width) / 12;
-  const isCentral = loads.proxies.length === 1 && loads.upstream?.kind !== "service";
+  const { service, hub, proxies } = stationsOf(loads, width, isRoomy);
   const entrances = isFlat ? undefined : layOutEntrances(loads, { size, service, isRoomy });
   const podRadius = podRadiusOf(loads, isRoomy);
   const bottom = entrances === undefined ? height : height - NAMEPLATE - 2;
@@ -71,9 +66,6 @@ export function layOut(loads: Loads, size: Size): LoadsLayout {
   const seats = isFlat ? loads.pods.map(({ name }) => name) : seatsOf(loads).map(({ pod }) => pod);
   const column = width / Math.max(1, seats.length);
   const top = isFlat ? 2 : (entrances?.cupsFrom ?? topOfCups(loads, hub, isRoomy));
-  const proxies = loads.proxies.map(({ isSelected }, index) =>
-    isCentral && isSelected ? hub : boxAt(index < loads.proxies.length - 1 ? side : width - side, row),
-  );
   return {
     ...size,
     isFlat,
@@ -89,6 +81,21 @@ export function layOut(loads: Loads, size: Size): LoadsLayout {
     floor,
     cup: cupOf(loads, { width: column, height: floor - top }),
   };
+}
+
+function stationsOf(loads: Loads, width: number, isRoomy: boolean): Pick<LoadsLayout, "service" | "hub" | "proxies"> {
+  const boxAt = (x: number, y: number): Box => around({ x, y }, Math.min(BOX_WIDTH_MAX, width * 0.3), 38);
+  const row = isRoomy || loads.isFigure ? 92 : 76;
+  const hub = boxAt(width / 2, row);
+  const service = boxAt(width / 2, 20);
+  const callsService = loads.upstream?.kind === "service";
+  if (loads.isFigure && callsService) return { service, hub: boxAt(width / 2, row + THIRD_ROW), proxies: [hub] };
+  const side = hub.width / 2 + (width - 3 * hub.width) / 12;
+  const isCentral = loads.proxies.length === 1 && !callsService;
+  const proxies = loads.proxies.map(({ isSelected }, index) =>
+    isCentral && isSelected ? hub : boxAt(index < loads.proxies.length - 1 ? side : width - side, row),
+  );
+  return { service, hub, proxies };
 }
 
 function podRadiusOf({ isFigure }: Loads, isRoomy: boolean): number {
@@ -119,14 +126,14 @@ function cupOf({ unit, limit, orders, pods, stream }: Loads, room: Size): Cup {
     const isCramped = room.height < CRAMPED_BELOW && capacity % 2 === 0;
     const across = Math.max(2, Math.ceil(capacity / (isCramped ? 2 : CUP_ROWS)));
     const rows = Math.ceil(capacity / across);
-    const heapRows = isCramped ? 1 : 1 + heapSeatOf(Math.max(0, orders.length - capacity - 1)).y;
+    const heapRows =
+      isCramped || stream !== undefined ? 1 : 1 + heapSeatOf(Math.max(0, orders.length - capacity - 1)).y;
     const pitch = clamp(Math.min(room.height / (rows + heapRows), room.width / (across + 0.7)), 1, PITCH_MAX);
     return { width: across * pitch, height: rows * pitch, pitch, across, capacity };
   }
   const capacity = limit ?? Math.round(orders.length * 0.66);
   const fullest = Math.max(limit === undefined ? capacity : 1.8 * limit, ...pods.map(({ work }) => work));
-  const highest = stream === undefined ? fullest : capacity + STREAM_OVERFLOW;
-  const pitch = Math.min(PITCH_MAX, room.height / highest);
+  const pitch = Math.min(PITCH_MAX, room.height / fullest);
   const width = hasHosts({ orders })
     ? Math.min(BLOCK_WIDTH.withHost, room.width - 16)
     : Math.min(BLOCK_WIDTH.plain, room.width * 0.6);
@@ -156,7 +163,7 @@ export function seatOf(scene: LoadsScene, order: OrderMark): Point {
       y: floor - (Math.floor(below / across) + 0.5) * pitch,
     };
   const heap = heapSeatOf(below - capacity);
-  const spacing = Math.min(pitch, scene.layout.column / (HEAP_BASE + 0.5));
+  const spacing = scene.loads.stream === undefined ? Math.min(pitch, scene.layout.column / (HEAP_BASE + 0.5)) : pitch;
   return { x: x + heap.x * spacing, y: floor - cup.height - (heap.y + 0.55) * pitch };
 }
 
@@ -165,7 +172,7 @@ export function failurePoint(scene: LoadsScene, order?: OrderMark): Point {
   const { loads, layout } = scene;
   const { isFlat, hub, width } = layout;
   const { balancer, port } = boxesOf(layout.entrances, order?.entry);
-  if (port !== undefined) return { x: centerOf(port).x, y: port.y + port.height + 12 };
+  if (port !== undefined) return { x: centerOf(port).x, y: loads.isFigure ? port.y - 12 : port.y + port.height + 12 };
   if (balancer !== undefined) return { x: balancer.x + balancer.width + 28, y: centerOf(balancer).y };
   if (isFlat) return { x: width / 2, y: 12 };
   if (hasHosts(loads)) return { x: (hub.x + hub.width + width) / 2, y: hub.y + 6 };

@@ -17,7 +17,7 @@ export interface Loads extends LoadRoute {
   readonly isFigure: boolean;
   readonly orders: readonly OrderMark[];
   readonly pods: readonly LoadPodMark[];
-  /** What the task judges: each Pod's number of orders, its seconds of work, or the URL paths that it gets. A stream is drawn like seconds. */
+  /** What the task judges: each Pod's number of orders, its seconds of work, or the URL paths that it gets. */
   readonly unit: "orders" | "seconds" | "paths";
   /** The most work that one Pod may get, if the task sets a limit. */
   readonly limit: number | undefined;
@@ -109,6 +109,10 @@ export interface LoadRoute {
   readonly upstream: Upstream | undefined;
   /** The addresses that it holds. */
   readonly backends: readonly string[];
+  /** The name of a headless Service beside the apps. */
+  readonly headless: string | undefined;
+  /** What the Ingresses beside the apps route: a host with a path, and the name of the Service that gets it. */
+  readonly rules: readonly Readonly<Record<"url" | "service", string>>[];
 }
 
 /** A proxy or an ingress controller that the Service can select instead of the Pods. */

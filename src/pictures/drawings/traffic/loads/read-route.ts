@@ -31,7 +31,18 @@ export function readRoute(world: World, options: PictureOptions["loads"]): LoadR
     proxies,
     upstream: isProxied ? readUpstream(world, { name: service, namespace }) : undefined,
     backends: isProxied ? proxyPools(world).flatMap(({ peers }) => peers.map(({ ip }) => ip).toSorted()) : [],
+    headless: listObjects(world, "services", DEFAULT_NAMESPACE).find(({ spec }) => spec.clusterIP === "None")?.metadata
+      .name,
+    rules: readRules(world),
   };
+}
+
+function readRules(world: World): LoadRoute["rules"] {
+  return listObjects(world, "ingresses", DEFAULT_NAMESPACE)
+    .flatMap(({ spec }) => spec?.rules ?? [])
+    .flatMap(({ host = "", http }) =>
+      (http?.paths ?? []).map(({ path = "", backend }) => ({ url: host + path, service: backend.service?.name ?? "" })),
+    );
 }
 
 /** A Service without a selector selects no Pod. */

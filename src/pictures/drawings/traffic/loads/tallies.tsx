@@ -6,6 +6,8 @@ import { spreadText } from "../../../text/spread.ts";
 import { centerOf } from "../../../views/geometry.ts";
 import { LINE, wrapTightly } from "../../kit/layout/fit.ts";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
+import { serviceNames, Station } from "./balancers.tsx";
 import { progressOn } from "./connections.tsx";
 import type { LoadsScene } from "./layout.ts";
 import type { ShownOrder } from "./moment.ts";
@@ -18,6 +20,7 @@ export function Tallies(props: Props): ReactNode {
   const { loads, layout, shown } = props;
   const isShared = loads.orders.every(({ connection }) => connection === 0);
   const opened = loads.stream === undefined ? countConnections(shown) : 1;
+  const hasBackends = loads.stream === undefined && ["pods", "gone"].includes(loads.upstream?.kind ?? "");
   return (
     <>
       <Label x={2} y={layout.client.y + 27 + LINE} anchor="start" font="bold" ink={INK.act}>
@@ -26,7 +29,8 @@ export function Tallies(props: Props): ReactNode {
           : spreadText.ownConnections()}
       </Label>
       {loads.hides === undefined && loads.upstream?.kind !== "gone" && <Picks {...props} />}
-      {loads.stream === undefined && <Backends {...props} />}
+      {hasBackends && <Headless {...props} />}
+      {hasBackends && <Backends {...props} />}
     </>
   );
 }
@@ -73,14 +77,30 @@ function Picks(props: Props): ReactNode {
   ));
 }
 
-/** An address is struck out if no Pod has it, and marked while it is the latest pick. */
+/** It stands above the addresses that the proxy got from it. */
+function Headless({ loads: { headless }, layout: { service, hub, width } }: Props): ReactNode {
+  if (headless === undefined) return null;
+  const box = { ...service, x: service.x + service.width + GAP };
+  const x = box.x + 3 * GAP;
+  const [from, to] = [box.y + box.height, hub.y - GAP];
+  const text = [loadsText.lookup(), "DNS"];
+  return (
+    <>
+      <path d={`M${x} ${from}V${to}m-4-5 4 5 4-5`} fill="none" stroke={INK.quiet} strokeWidth={1.5} />
+      <Text x={x + GAP} y={(from + to) / 2} text={text} room={width - x - GAP} anchor="start" ink={INK.quiet} />
+      <Station box={box} names={serviceNames(headless)} note={loadsText.headless()} isService />
+    </>
+  );
+}
+
+/** An address is marked if no Pod has it, and while it is the latest pick. */
 function Backends(props: Props): ReactNode {
-  const { pods, backends, upstream } = props.loads;
+  const { pods, backends } = props.loads;
   const { hub } = props.layout;
-  if (upstream?.kind !== "pods" && upstream?.kind !== "gone") return null;
   const latest = pickedOf(props).findLast(({ way }) => way < 1)?.order.pod;
   return backends.map((ip, index) => {
     const pod = pods.find((one) => one.ip === ip);
+    const turn = pod?.name === latest ? " ←" : "";
     return (
       <Label
         key={ip}
@@ -89,9 +109,8 @@ function Backends(props: Props): ReactNode {
         anchor="start"
         font="code"
         ink={pod === undefined ? INK.bad : INK.cable}
-        isStruck={pod === undefined}
       >
-        {pod !== undefined && pod.name === latest ? `${ip} ←` : ip}
+        {pod === undefined ? loadsText.gone({ ip }) : ip + turn}
       </Label>
     );
   });
