@@ -92,9 +92,9 @@ one-address-means-one-set-of-ports/explorable1.caption:
   linted: ivcwc4
   text: '`server` 已经占用了 80 端口，现在 `updater` 也要打开一个端口。'
 one-address-means-one-set-of-ports/explorable1.alt:
-  source: g5k8k7
-  linted: ynp9n9
-  text: updater 想用 server 已经占用的 80 端口，结果崩溃了。改用 8080 端口，两个容器都能运行。
+  source: uvoszh
+  linted: qz4t25
+  text: updater 想用 server 已经占用的 80 端口，结果崩溃了。改用 82 端口，两个容器都能运行。
 one-address-means-one-set-of-ports/explorable1.controls.second.label:
   source: 74szd1
   linted: tlrdso
@@ -127,25 +127,25 @@ volumes-are-shared-by-choice:
 
     [[3]]
 volumes-are-shared-by-choice/explorable1.title:
-  source: gz1btg
-  linted: 3abw1g
-  text: 文件通过卷传递
+  source: zdy8m8
+  linted: ykeqyj
+  text: 两条路径，指向卷里的同一个文件
 volumes-are-shared-by-choice/explorable1.caption:
   source: layxk7
   linted: qvqgwx
   text: Pod 现在有了一个卷，`updater` 把它挂载到 `/out`。
 volumes-are-shared-by-choice/explorable1.alt:
-  source: obgkgb
-  linted: kbplex
-  text: updater 往卷里写了一个文件。如果 server 也挂载这个卷，文件就会出现在 server 里，顾客也就能拿到价格。
+  source: 0qaby4
+  linted: 5m5oa1
+  text: updater 往卷里写了一个文件。如果 server 也挂载这个卷，就能同时看到该文件，顾客也就能拿到价格。
 volumes-are-shared-by-choice/explorable1.controls.mounted.label:
   source: 6k851a
   linted: fn6n9t
   text: '`server` 也挂载'
 volumes-are-shared-by-choice/explorable1.results.0.text:
-  source: pfdzwy
-  linted: fs6eww
-  text: '**两者看到同一个文件**，只是路径不同。'
+  source: fmse26
+  linted: s15qri
+  text: '**两者同时看到同一个文件**，只是路径不同，并没有发生复制。'
 volumes-are-shared-by-choice/explorable1.results.1.text:
   source: huzfph
   linted: rzlj5e
@@ -228,9 +228,9 @@ shared-memory/explorable1.title:
   linted: 0pfp2b
   text: 同一个主机名，同一块共享内存
 shared-memory/explorable1.caption:
-  source: 7hi4li
-  linted: wdkx0u
-  text: 这次没有卷，`updater` 把价格放进了共享内存。
+  source: jqturx
+  linted: ul357x
+  text: 这次没有卷，`updater` 把价格放进了所在 IPC 命名空间的共享内存。
 shared-memory/explorable1.alt:
   source: 4pyr2f
   linted: 9w9q0r
@@ -244,9 +244,9 @@ shared-memory/explorable1.results.0.text:
   linted: zj67yx
   text: '**主机名和共享内存都是 Pod 自带的**。主机名就是 Pod 的名称，`server` 也读到了共享内存里的内容。'
 shared-memory/explorable1.results.1.text:
-  source: kvj86s
-  linted: 2ylwdc
-  text: '**两个 Pod 就是两台主机**，即使在同一个节点上，主机名和内存也各是各的。'
+  source: vca4x2
+  linted: xh5r7m
+  text: '**两个 Pod 就像两台主机**。主机名不同，`server` 也读不到对方的内存。'
 processes-are-private-unless-you-share-them:
   source: onn56o
   linted: dtq01u
@@ -277,9 +277,9 @@ processes-are-private-unless-you-share-them/explorable1.alt:
   linted: 62t10r
   text: 每个容器有自己的 PID 命名空间和自己的 PID 1，所以找不到 nginx，信号发不出去。设置 shareProcessNamespace 后只有一个命名空间，PID 1 是 pause，信号能够送达。
 processes-are-private-unless-you-share-them/explorable1.results.0.text:
-  source: 69e0vd
-  linted: 2sojmd
-  text: '**信号送到了**。进程列表只有一份，nginx 不再是 PID 1。'
+  source: g2js2b
+  linted: 7gt3b6
+  text: '**信号送到了**。进程列表只有一份，PID 1 是每个 Pod 都有的 `pause`。'
 processes-are-private-unless-you-share-them/explorable1.results.1.text:
   source: gllf4u
   linted: b4g0ok
@@ -339,9 +339,9 @@ one-pod-or-two/explorable1.title:
   linted: c5rq4i
   text: 同一个 Pod 里的容器同进同退
 one-pod-or-two/explorable1.caption:
-  source: gma9wa
-  linted: mnsuv0
-  text: 发布 `server` 的新版本要替换它的 Pod。`database` 会怎样？
+  source: cxy0xa
+  linted: 53nq8d
+  text: 我们像每次发布时那样，替换 `server` 的 Pod。`database` 会怎样？
 one-pod-or-two/explorable1.alt:
   source: 6l48cg
   linted: vgel0j
@@ -388,9 +388,9 @@ five-shared-resources/explorable1.controls.volume.label:
   linted: jxw4og
   text: 在 `/data` 挂载卷
 five-shared-resources/explorable1.results.0.text:
-  source: vvham9
-  linted: bbq8mg
-  text: 两个 Pod 之间**什么都不共享**，各有自己的 `localhost`、进程和卷。
+  source: 8y1jo8
+  linted: 3i8ck8
+  text: 两个 Pod 之间**什么都不共享**。请求被拒绝，信号和文件也都到不了。
 five-shared-resources/explorable1.results.1.text:
   source: bohgu2
   linted: 2ew0c7
@@ -431,17 +431,17 @@ init-containers/explorable1.title:
   linted: l2vsw1
   text: Init 容器让其他容器先等着
 init-containers/explorable1.caption:
-  source: llt6in
-  linted: fet9qz
-  text: 先完成下载，再启动其他容器。
+  source: 5idou8
+  linted: hxpzey
+  text: '`download` 退出之前，这堵墙一直挡着。'
 init-containers/explorable1.alt:
   source: jvqmom
   linted: l9eqk7
   text: download 单独运行，然后退出。这之后 server 和 updater 才启动。
 init-containers/explorable1.results.0.text:
-  source: d0x2xb
-  linted: 5lkg08
-  text: '**`download` 退出后，`server` 才启动**，所以第一个请求就能拿到价格。'
+  source: mci7aj
+  linted: 59zbqb
+  text: '**`server` 和 `updater` 都要等 `download`**，但彼此不用等。'
 before-and-beside-the-application:
   source: 6zj9rs
   linted: czvdhp
@@ -462,9 +462,9 @@ before-and-beside-the-application/explorable1.title:
   linted: mq6idn
   text: 原生边车容器先启动，而且一直运行
 before-and-beside-the-application/explorable1.caption:
-  source: q8v9ur
-  linted: 4f9kv2
-  text: 现在下载要用到 `proxy`，这个辅助容器永远不会退出。
+  source: z68bj3
+  linted: panum2
+  text: 现在 `proxy` 必须先于 `download` 启动，而这个辅助容器永远不会退出。
 before-and-beside-the-application/explorable1.alt:
   source: 0hytcr
   linted: 5p5kck

@@ -139,9 +139,9 @@ network:
   linted: cj5yrv
   text: 网络命名空间
 emptyDir:
-  source: n650rd
-  linted: bo52vx
-  text: emptyDir 卷 {name}
+  source: 44rqfv
+  linted: s2tdc7
+  text: emptyDir 卷“{name}”
 pause:
   source: kt0pek
   linted: 131edy

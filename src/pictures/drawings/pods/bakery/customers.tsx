@@ -1,6 +1,7 @@
 // The customers, whose faces say what became of their requests, inside the mark of the goal that they stand for.
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
+import type { Point } from "../../../views/geometry.ts";
 import { Face } from "../../kit/cluster/face.tsx";
 import { fit, widthOf } from "../../kit/layout/fit.ts";
 import { during } from "../../kit/layout/motion.ts";
@@ -65,12 +66,14 @@ export function Visitors({ data: { visit }, stage, share }: BakeryPartProps): Re
   const { path, hasPassed, text } = visit;
   const y = ROWS.customers;
   const seats = seatsOf(0, CROWD);
+  // The way leads around the names of the Pod and of the container.
+  const bend = { x: seats[0] ?? 0, y: stage.heads.shop.y };
   const request = `GET ${path}`;
   const x = CROWD * FACE.pitch + 3 * CELL.padding;
   return (
     <>
-      <Dot points={[{ x: seats[1] ?? 0, y }, stage.heads.shop]} share={during(share, 0.3, DELIVERY)} ink={INK.act} />
-      <Faces stage={stage} share={share} seats={seats} quality={hasPassed ? "fresh" : "missing"} />
+      <Dot points={[{ x: bend.x, y }, bend, stage.heads.shop]} share={during(share, 0.3, DELIVERY)} ink={INK.act} />
+      <Faces stage={stage} share={share} seats={seats} via={[bend]} quality={hasPassed ? "fresh" : "missing"} />
       <Label x={x} y={y} anchor="start" font="code">
         {request}
       </Label>
@@ -96,9 +99,10 @@ function seatsOf(x: number, count: number): readonly number[] {
 interface FacesProps extends Pick<BakeryPartProps, "stage" | "share"> {
   readonly seats: readonly number[];
   readonly quality: Quality;
+  readonly via?: readonly Point[];
 }
 
-function Faces({ stage, share, seats, quality }: FacesProps): ReactNode {
+function Faces({ stage, share, seats, quality, via = [] }: FacesProps): ReactNode {
   const y = ROWS.customers;
   const mood = quality === "fresh" ? "happy" : "angry";
   return seats.map((x, seat) => {
@@ -106,7 +110,9 @@ function Faces({ stage, share, seats, quality }: FacesProps): ReactNode {
     return (
       <g key={x}>
         <Face x={x} y={y} radius={FACE.radius} mood={flown === 1 ? mood : "waiting"} />
-        {quality === "missing" ? null : <Dot points={[stage.heads.shop, { x, y }]} share={flown} ink={INK.act} />}
+        {quality === "missing" ? null : (
+          <Dot points={[stage.heads.shop, ...via, { x, y }]} share={flown} ink={INK.act} />
+        )}
       </g>
     );
   });

@@ -18,6 +18,8 @@ const PORTS = [80, 81, 82];
 const STRIP = { margin: 10, height: 30, drop: 42 };
 /** How far a plug without a socket hangs from it. */
 const LOOSE = { x: 26, y: 25 };
+/** Below a file's path, a cord would seem to leave that file, so it starts this far from the container's corner. */
+const CORNER = 14;
 
 /** The sockets of one Pod, around its middle. */
 interface Strip extends Point {
@@ -97,7 +99,8 @@ function cordOf({ x, y }: Point, plug: Point): readonly Point[] {
 }
 
 /** Where a container's cord leaves it. */
-function outletOf({ stage }: BakeryPartProps, side: ContainerName, socket: Point): Point {
+function outletOf({ data, stage }: BakeryPartProps, side: ContainerName, socket: Point): Point {
+  if (data.files) return { x: stage.heads[side].x - stage.room / 2 + CORNER, y: stage.floor };
   return { x: side === "shop" ? socket.x - LOOSE.x : stage.heads.baker.x, y: stage.floor };
 }
 
@@ -130,7 +133,7 @@ function Call(props: BakeryPartProps): ReactNode {
   const toward = call.from === "shop" ? 1 : -1;
   const socket = call.port === undefined ? undefined : socketOf(stripOf(props, call.from), call.port);
   const end = socket ? { x: socket.x - 9 * toward, y: socket.y - 14 } : { x: x + 32 * toward, y: floor + 13 };
-  const way = cordOf({ x: x + 16 * toward, y: floor }, end);
+  const way = cordOf(data.files ? outletOf(props, call.from, end) : { x: x + 16 * toward, y: floor }, end);
   const sent = during(share, 0, 0.2);
   const back = [...cordOf(outletOf(props, call.from === "shop" ? "baker" : "shop", end), end), ...way.toReversed()];
   const isAnswered = call.error === undefined;

@@ -138,7 +138,9 @@ function problemOf(data: Bakery, side: ContainerName): string | undefined {
   if (data[side].state === "pending" && data.placement?.isStatusSeen !== false) return bakeryText.pending();
   if (isDown(data, side)) return bakeryText[data.signal === undefined ? "stopped" : "killed"]();
   const path = side === "shop" ? strayPathOf(data) : undefined;
-  return (data.call?.from === side ? data.call.error : undefined) ?? (path && bakeryText.mountedAt({ path }));
+  // Inside a PID namespace, a call's error would read as the signal's.
+  const hasCalled = data.call?.from === side && (data.hasGoals || data.signal === undefined);
+  return (hasCalled ? data.call?.error : undefined) ?? (path && bakeryText.mountedAt({ path }));
 }
 
 function noteOf(data: Bakery, side: ContainerName): string {

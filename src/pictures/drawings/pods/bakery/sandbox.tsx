@@ -42,7 +42,7 @@ export function Sandbox(props: BakeryPartProps): ReactNode {
           <GoalBadge x={strip.x + strip.width - 4} y={y} isMet={isFound} />
           <Icon kind="process" x={strip.x + GEAR_INSET} y={y} scale={0.85} />
           <Text {...line} y={y - 8} text={name} font="bold" />
-          <Text {...line} y={y + 8} text={bakeryText.held()} />
+          <Text {...line} y={y + 8} text={data.hasGoals ? bakeryText.held() : `IP ${sandbox.address ?? ""}`} />
         </>
       ) : (
         <>
@@ -55,7 +55,7 @@ export function Sandbox(props: BakeryPartProps): ReactNode {
         <Address {...props} sandbox={sandbox} />
       ) : (
         <Label x={middle} y={floor + ADDRESS.drop} font="bold">
-          {sandbox.address}
+          {bakeryText.held()}
         </Label>
       )}
     </g>

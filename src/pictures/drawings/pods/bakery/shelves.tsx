@@ -15,6 +15,8 @@ export const BELT = "color-mix(in srgb, var(--sheet-teal) 30%, var(--surface))";
 
 /** From the gap between two Pods to the volume of the second. */
 const OWN_DISK_SHIFT = 42;
+/** The share of the run at which a watched file is written, and so appears at every path that leads to it. */
+const WRITTEN = 0.2;
 
 export function Shelves(props: BakeryPartProps): ReactNode {
   const { data, stage, share } = props;
@@ -23,7 +25,7 @@ export function Shelves(props: BakeryPartProps): ReactNode {
     (data[side].pod === undefined ? [] : filesOf(data, side)).map((file, index, { length }) => {
       const x = fileX(props, side, index);
       const isShop = side === "shop";
-      const quality = isShop && share < DELIVERY ? "missing" : file.quality;
+      const quality = share < appearanceOf(data, side) ? "missing" : file.quality;
       const caption = { x, y: y + 24, room: stage.room / length, isStruck: file.isLost === true };
       return (
         <g key={side + index}>
@@ -38,6 +40,11 @@ export function Shelves(props: BakeryPartProps): ReactNode {
       );
     }),
   );
+}
+
+function appearanceOf({ files }: Bakery, side: ContainerName): number {
+  if (files) return WRITTEN;
+  return side === "shop" ? DELIVERY : 0;
 }
 
 /** A container's first file is the nearest to the other container. */
@@ -79,14 +86,15 @@ function Belt(props: BakeryPartProps & { readonly bread: Bread }): ReactNode {
   const isStray = strayPathOf(data) !== undefined;
   const end = { x: isStray ? middle - 44 : fileX(props, "shop", 0), y };
   const way = [{ x: fileX(props, "baker", 0), y }, disk, ...(mountPath !== undefined || isMemory ? [end] : [])];
-  const moved = during(share, 0, DELIVERY);
+  const moved = data.files ? 1 : during(share, 0, DELIVERY);
+  const isEmpty = isMemory || share < appearanceOf(data, "baker");
   const file = moved === 1 ? { ...disk, y: y + 6 } : (leadingPart(way, moved).at(-1) ?? disk);
   return (
     <g color={INK.cable}>
       <Cable points={way} ink={BELT} width={32} />
       <Icon kind={isMemory ? "memory" : "disk"} {...disk} look="outline" scale={pods.length === 1 ? 0.95 : 0.75} />
       {isStray && moved === 1 ? <File {...end} quality={quality} scale={0.8} /> : null}
-      {isMemory && moved === 1 ? null : <File {...file} quality={quality} scale={0.8} />}
+      {isEmpty ? null : <File {...file} quality={quality} scale={0.8} />}
       {data.show.includes("ports") ? null : (
         <Text x={middle} y={floor + 13} text={captionOf(bread)} font="bold" room={1.5 * room} />
       )}
@@ -102,7 +110,7 @@ function captionOf({ volume: name, isEmptyDir }: Bread): string {
 /** Nothing connects the two files, so the way of the baker's ends at its container's edge. */
 function Gap(props: BakeryPartProps): ReactNode {
   const { middle, shelfY: y } = props.stage;
-  const moved = during(props.share, 0, DELIVERY);
+  const moved = during(props.share, WRITTEN, DELIVERY);
   const way = [fileX(props, "baker", 0), middle].map((x) => ({ x, y }));
   return (
     <>

@@ -19,7 +19,8 @@ export function StartOrder(frame: RoomsFrame): ReactNode {
   const { scene, xOf, share } = frame;
   const { y } = WAY;
   return scene.rooms.map(({ name, role }, index) => {
-    const number = index + 1;
+    // The application's containers do not wait for each other, so they share a number.
+    const number = 1 + (role === "app" ? scene.rooms.findIndex((room) => room.role === "app") : index);
     const x = xOf(name);
     const nextX = xOf(scene.rooms[index + 1]?.name ?? name);
     const wall = { x: (x + nextX) / 2, y };
