@@ -195,7 +195,7 @@ test("a closed port and a probe's mechanism are named", () => {
 test("the other replica's bar has a gap while a shared dependency keeps it from being ready", () => {
   const { files } = labOf("probes/black-friday")!.solution;
   const { data } = drawWholeFinale([/^[^]*$/, files["shop.yaml"]!.replace("path: /ready", "path: /healthz")]);
-  const [before, after] = data.spare!.ready;
+  const [before, after] = data.spare!.bars;
   expect(before!.to).toBeGreaterThan(data.outage!.from);
   expect(after!.from).toBeGreaterThan(data.outage!.to);
 });

@@ -28,9 +28,9 @@ meta.description:
   linted: r09qz4
   text: 探针
 (top)/explorable1.results.0.text:
-  source: 3c8k27
-  linted: ml3fi0
-  text: '**<<hungFor>> 秒后重启**。连续第三次失败后，kubelet 杀死了容器。'
+  source: 3h4kwf
+  linted: 02lt4r
+  text: '**卡死 <<hungFor>> 秒后重启**。连续第三次失败时，kubelet 杀死了容器。'
 (top)/explorable1.results.1.text:
   source: dssf5z
   linted: dem1bh
@@ -61,21 +61,21 @@ liveness-should-this-container-be-restarted/explorable1.title:
   linted: vyp02x
   text: 存活探针统计连续失败的次数
 liveness-should-this-container-be-restarted/explorable1.caption:
-  source: dyni9e
-  linted: oxnv3h
-  text: 每颗心代表一次成功的探测。`wiki` 先是卡顿了一下，后来彻底卡死。
+  source: 6pgri4
+  linted: wm5exs
+  text: 每颗心代表一次成功的探测。`wiki` 卡顿了三次，但从未卡死。
 liveness-should-this-container-be-restarted/explorable1.alt:
-  source: tv1bx2
-  linted: rbwv2j
-  text: 短暂的卡顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，容器被杀死，随后恢复服务。阈值为 1 时，那次卡顿也会导致容器被杀死。
+  source: aetztb
+  linted: x32txy
+  text: 三次短暂的卡顿各让一次探测失败，下一次成功后计数清零。阈值为 1 时，每次卡顿都会导致容器被杀死，重启期间请求失败。
 liveness-should-this-container-be-restarted/explorable1.results.0.text:
-  source: z03pnk
-  linted: ez5j82
-  text: '**只是卡顿了一下，容器也被杀死了**，因为现在失败一次就够了。'
+  source: jg41pf
+  linted: d4xy48
+  text: '**每卡顿一次，容器就被杀死一次**，因为现在失败一次就够了。'
 liveness-should-this-container-be-restarted/explorable1.results.1.text:
-  source: b1u6pk
-  linted: bxtuuv
-  text: '**真正卡死了，容器才被杀死**。卡顿之后探测成功了一次，计数就清零了。'
+  source: m8psqo
+  linted: 7c8q7g
+  text: '**失败了三次，但不是连续的**。每次成功都会让计数清零，所以容器没有被杀死。'
 how-long-detection-takes:
   source: bmhq5z
   linted: 7dck16
@@ -102,9 +102,9 @@ how-long-detection-takes/explorable1.title:
   linted: 00stb8
   text: 超时太短，会把繁忙当成卡死
 how-long-detection-takes/explorable1.caption:
-  source: fgnur8
-  linted: 1b6grd
-  text: 高峰期每个响应都要 3 秒，这点时间用户愿意等。
+  source: q35wej
+  linted: doqijs
+  text: 高峰期每个响应都要 3 秒，用户愿意等。拖尾表示一次探测等了多久。
 how-long-detection-takes/explorable1.alt:
   source: iqt5s4
   linted: 7fqnwx
@@ -208,17 +208,17 @@ events/explorable1.title:
   linted: v3ywl6
   text: CrashLoopBackOff 是两次重启之间的等待
 events/explorable1.caption:
-  source: xj505r
-  linted: jtiyi4
-  text: 探针请求的路径并不存在。
+  source: jjnyry
+  linted: tmvfek
+  text: 探针请求的路径并不存在，已经导致了三次重启。
 events/explorable1.alt:
   source: sdt9pf
   linted: 4bxjlh
   text: 探测得到的都是 404，每失败三次，健康的容器就被杀死一次。重启前的等待一次比一次长，其间的请求全部失败。
 events/explorable1.results.0.text:
-  source: px16iq
-  linted: 52x3n6
-  text: '**路径写错，容器被杀死了 <<sigterms>> 次**，kubelet 重启它之前等得越来越久。'
+  source: 3xhxtj
+  linted: x2hrfj
+  text: '**等待时间从 <<firstWait>> 秒增加到 <<lastWait>> 秒**，因为容器每次重启后都会被杀死。'
 four-ways-to-check:
   source: wtnfhm
   linted: 89yf6y
@@ -367,8 +367,8 @@ what-probes-cannot-repair/explorable1.results.1.text:
   linted: iu1olw
   text: '**两个 Pod 都从 Service 中摘除了**，数据库恢复之前，请求全部失败。'
 what-probes-cannot-repair/explorable1.results.2.text:
-  source: 92lifk
-  linted: 0zf2c3
+  source: qsq414
+  linted: pog1pd
   text: '**页面都能正常打开**。探针只检查副本自身。'
 stop-a-broken-release:
   source: ndrga7
@@ -396,9 +396,9 @@ stop-a-broken-release/explorable1.title:
   linted: b1y4uu
   text: 就绪探针挡住有问题的版本
 stop-a-broken-release/explorable1.caption:
-  source: 4vlq8r
-  linted: nn88zn
-  text: 我们发布一个有问题的 `wiki` 版本。上方是新 Pod，下方是旧 Pod。
+  source: 7iah7w
+  linted: bilxjt
+  text: 我们发布一个有问题的 `wiki` 版本。下方的另一个 Pod 仍在运行旧版本。
 stop-a-broken-release/explorable1.alt:
   source: 0ufujq
   linted: bhft41

@@ -9,6 +9,8 @@ import { unhealthyLines } from "./read-probes.ts";
 
 /** The share of the run that passes between the outcome and the verdict. */
 const VERDICT_DELAY = 0.1;
+/** A shorter gap is the time that any restart takes. */
+const WAIT_MILLIS_MIN = 2000;
 
 export const lifelinesReader: Reader<"lifelines", VitalsPicture> = {
   read: lifelinesOf,
@@ -24,7 +26,7 @@ function lifelinesOf(recorded: RecordedRun): PictureResult<VitalsPicture> {
   const run = sampleRun(recorded);
   const { length } = run;
   const lives = livesOf(run);
-  const data = readTimeline(run, { lives, life: chooseLife(run, lives) });
+  const data = readTimeline(run, { lives, life: chooseLife(run, lives), explainsSpare: true });
   const { phases, kills } = data;
   const restarts = spansOf(run, ({ pods }) =>
     pods
@@ -33,18 +35,24 @@ function lifelinesOf(recorded: RecordedRun): PictureResult<VitalsPicture> {
   );
   const serving = phases.find(({ state }) => state === "serving");
   const hang = phases.find(({ state }) => state === "hung");
+  const waits = phases.filter(({ state, from, to }) => state === "backOff" && to - from >= WAIT_MILLIS_MIN);
+  const [firstWait, lastWait] = [waits[0], waits.at(-1)].map((wait) => secondsOf(wait && wait.to - wait.from));
   // A second kill shows that the restarts are a loop, or the application serves until the end.
   const decidedAt = kills[1] ?? (phases.at(-1)?.state === "serving" ? phases.at(-1)?.from : undefined) ?? length;
+  // Waits can be compared only once the last has ended.
+  const comparedAt = waits.slice(1).at(-1)?.to ?? 0;
   return {
     data,
     facts: {
       sigterms: kills.length,
       firstSigterm: secondsOf(kills[0]),
       servesAfter: secondsOf(serving?.from),
+      firstWait,
+      lastWait,
       hungFor: secondsOf(hang && hang.to - hang.from),
     },
     moments: restarts.map(({ from, value }) => ({ share: from / length, facts: { restarts: value } })),
-    reveal: Math.min(1, decidedAt / length + VERDICT_DELAY),
+    reveal: Math.min(1, Math.max(decidedAt, comparedAt) / length + VERDICT_DELAY),
   };
 }
 

@@ -33,10 +33,10 @@ export function Customers({ data, layout, win }: VitalsPartProps): ReactNode {
         const text = isWide ? vitalsText.notReady() : timeLanesText.notReady();
         return <GrowingBar key={from} bar={{ from, to, tone: "act", text }} {...gate} />;
       })}
-      {spare?.ready.map((span) => {
+      {spare?.bars.map((span) => {
         const { name = vitalsText.spare() } = spare;
         const text = x(span.to) - x(span.from) > widthOf(name, "bold", "large") ? name : vitalsText.spare();
-        return <GrowingBar key={span.from} bar={{ ...span, tone: "good", text }} {...layout.spare} />;
+        return <GrowingBar key={span.from} bar={{ tone: "good", text, ...span }} {...layout.spare} />;
       })}
     </>
   );

@@ -62,7 +62,7 @@ export function Grips({ data, drag, ...settable }: Props): ReactNode {
           y={body.y}
           first={(data.phases[0]?.from ?? 0) + 1000}
           stepMillis={1000}
-          stem={body.height}
+          stem={STEM + 4}
         />
       )}
     </>

@@ -1,6 +1,7 @@
 // The data of the vitals drawing: a timeline of one container during a test run. reader.ts produces it, and drawing.tsx
 // paints it. Times are in milliseconds since the run began.
 import type { PictureOptions } from "@workbook/labs";
+import type { LaneBar } from "../../general/lanes/model.ts";
 import type { Span } from "../../sketch/model.ts";
 import type { LifelinePhase } from "../lifelines/read-phases.ts";
 import type { ProbeRow } from "../lifelines/read-probes.ts";
@@ -34,8 +35,8 @@ export interface VitalsPicture {
   readonly outage?: (Span & { readonly name: string }) | undefined;
   /** Whether the application fails by closing its port, and not with errors. */
   readonly isPortClosed?: boolean;
-  /** Another Pod that gets requests too, with the periods in which it was ready. */
-  readonly spare?: { readonly name: string | undefined; readonly ready: readonly Span[] } | undefined;
+  /** Another Pod that gets requests too, with its bars. A bare span is a period in which it was ready. */
+  readonly spare?: { readonly name: string | undefined; readonly bars: readonly (Span | LaneBar)[] } | undefined;
   /** The liveness probe's mechanism, such as `tcpSocket`. Undefined for the usual `httpGet`. */
   readonly mechanism?: string | undefined;
   /** What is left out until the learner has looked it up: the status CrashLoopBackOff, and the probes. */

@@ -44,7 +44,7 @@ export function cutToStep(whole: VitalsPicture, step: Step): VitalsPicture {
     goals: [goal],
     hangDuringStartAt: isInside(hangDuringStartAt) ? hangDuringStartAt : undefined,
     outage: outage && cut([outage])[0],
-    spare: spare && { ...spare, ready: cut(spare.ready) },
+    spare: spare && { ...spare, bars: cut(spare.bars) },
   };
 }
 

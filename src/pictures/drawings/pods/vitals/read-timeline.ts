@@ -1,5 +1,6 @@
 // Reads one Pod's container during a run: its states, the results of its probes, and the requests that it served or
 // failed. A `life` is what has happened to one Pod, and a customer stands for a few requests.
+import type { LaneBar } from "../../general/lanes/model.ts";
 import type { PodLife } from "../../reading/pod-life.ts";
 import { type SampledRun, spansOf } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
@@ -20,6 +21,8 @@ interface Subject {
   readonly goals?: readonly VitalsGoal[];
   /** The time for which customers are wanted. */
   readonly window?: Span | undefined;
+  /** Whether the other Pod's bar also tells why it gets no requests. */
+  readonly explainsSpare?: boolean;
 }
 
 export function readTimeline(run: SampledRun, subject: Subject): VitalsPicture {
@@ -45,9 +48,24 @@ export function readTimeline(run: SampledRun, subject: Subject): VitalsPicture {
     unready: readinessSpansOf(run, life, { isReady: false }),
     goals,
     ...readFaults(run, phases),
-    spare: spare && { name: chosenNameOf(spare), ready: readinessSpansOf(run, spare, { isReady: true }) },
+    spare: spare && { name: chosenNameOf(spare), bars: spareBarsOf(run, spare, subject) },
     mechanism: NAMED_MECHANISMS.find((name) => liveness?.[name] !== undefined),
   };
+}
+
+function spareBarsOf(run: SampledRun, spare: PodLife, { explainsSpare = false }: Subject): readonly (Span | LaneBar)[] {
+  const ready = readinessSpansOf(run, spare, { isReady: true });
+  if (!explainsSpare) return ready;
+  const unready = readinessSpansOf(run, spare, { isReady: false }).map((span): LaneBar => ({
+    ...span,
+    tone: "act",
+    text: { key: "notReady" },
+  }));
+  const down = phasesOf(run, spare).flatMap(({ from, to, state }): readonly LaneBar[] => {
+    if (state === "starting") return [{ from, to, tone: "wait", text: { key: "starting" } }];
+    return state === "backOff" ? [{ from, to, tone: "bad", isHollow: true, text: "CrashLoopBackOff" }] : [];
+  });
+  return [...ready, ...unready, ...down];
 }
 
 /** A replica's name is random, and says nothing. */
