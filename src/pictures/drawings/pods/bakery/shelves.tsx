@@ -9,7 +9,7 @@ import { Cable, INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.t
 import { Text } from "../../kit/shapes/text.tsx";
 import { File } from "./file.tsx";
 import { DELIVERY, type BakeryPartProps } from "./layout.ts";
-import { type Bakery, type Bread, type ContainerName, CONTAINER_NAMES, type ShelfFile } from "./model.ts";
+import { type Bakery, type Bread, type ContainerName, CONTAINER_NAMES, type Quality, type ShelfFile } from "./model.ts";
 
 export const BELT = "color-mix(in srgb, var(--sheet-teal) 30%, var(--surface))";
 
@@ -79,9 +79,9 @@ export function Volume(props: BakeryPartProps): ReactNode {
 
 function Belt(props: BakeryPartProps & { readonly bread: Bread }): ReactNode {
   const { data, stage, share, bread } = props;
-  const { shop, baker, mountPath, isMemory = false } = bread;
+  const { mountPath, isMemory = false } = bread;
   const { middle, shelfY: y, room, floor, pods } = stage;
-  const quality = baker.quality === "missing" ? shop.quality : baker.quality;
+  const quality = storedQualityOf(bread);
   const disk = { x: pods.length === 1 ? middle : middle + OWN_DISK_SHIFT, y };
   const isStray = strayPathOf(data) !== undefined;
   const end = { x: isStray ? middle - 44 : fileX(props, "shop", 0), y };
@@ -100,6 +100,10 @@ function Belt(props: BakeryPartProps & { readonly bread: Bread }): ReactNode {
       )}
     </g>
   );
+}
+
+function storedQualityOf({ shop, baker }: Bread): Quality {
+  return baker.quality === "missing" ? shop.quality : baker.quality;
 }
 
 function captionOf({ volume: name, isEmptyDir }: Bread): string {
