@@ -17,7 +17,9 @@ test.each([
   ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }, "Restart loop"],
   ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }, "No restarts"],
   ["restart-loop", { startup: true, start: 60, threshold: 1 }, { restarts: 0 }, "allows 15 attempts"],
-  ["three-in-a-row", {}, { sigterms: 1 }, "Only the hang"],
+  ["three-in-a-row", {}, { sigterms: 0, lost: 0 }, "not in a row"],
+  ["three-in-a-row", { threshold: 1 }, { sigterms: 3 }, "Every hiccup"],
+  ["longer-each-time", {}, { firstWait: 22, lastWait: 82 }, "The wait grows"],
   ["busy-is-not-hung", { patience: 5 }, { sigterms: 0, lost: 0 }, "No request fails"],
   ["startup-probe-goes-first", {}, { sigterms: 0, servesAfter: 41 }, "takes over"],
   ["open-port-hung-process", {}, { sigterms: 0, ready: 1 }, "Every probe passes"],
@@ -57,6 +59,14 @@ test.each([
 test.each([true, false])("the readiness figure follows the Pod that hangs, with probe=%s", (probe) => {
   const { name, phases } = run("leave-the-service", { probe }).pictures[0] as VitalsPicture;
   expect([name, phases.at(-1)?.state]).toEqual(["wiki", "hung"]);
+});
+
+test.each([
+  ["liveness", "starting"],
+  ["readiness", "notReady"],
+])("if the %s probe tests the database, the other Pod's bar says %s", (tester, key) => {
+  const { spare } = run("one-database-for-all", { tester }).pictures[0] as VitalsPicture;
+  expect(spare!.bars).toContainEqual(expect.objectContaining({ text: { key } }));
 });
 
 test.each([0, 2, 4])("with a delay of %i s, exactly the requests in the gap are lost", (preStop) => {

@@ -29,7 +29,7 @@ test.each<[string, Values, Values]>([
   ["one-localhost", {}, { network: true }],
   ["one-localhost", { together: false }, { network: false }],
   ["one-port-80", {}, { refused: true }],
-  ["one-port-80", { second: 8080 }, { refused: false, ready: 1 }],
+  ["one-port-80", { second: 82 }, { refused: false, ready: 1 }],
   ["one-volume", {}, { missing: 0 }],
   ["one-volume", { mounted: false }, { missing: 1 }],
   ["one-hostname", {}, { hostname: true, files: true }],
