@@ -13,7 +13,9 @@ const settings = ["docusaurus.config.ts", "sidebars.ts"].map((path) => ({
 }));
 
 /** A computed id, as in `labText[kind]`, is named in the same file or in a type of the session. */
-const unions = sources.map(({ path, text }) => (/^src\/runtime\/|\/year-link\.ts$/.test(path) ? text : "")).join();
+const unions = sources
+  .map(({ path, text }) => (/^src\/runtime\/|\/(year-link|relay\/model)\.ts$/.test(path) ? text : ""))
+  .join();
 
 function read(path: string): Record<string, unknown> {
   return JSON.parse(readFileSync(join(top, path), "utf8"));
