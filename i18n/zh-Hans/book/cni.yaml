@@ -272,8 +272,8 @@ install-a-network-add-on-flannel/explorable1.title:
   text: 网络插件在每个节点上完成这些修复
 install-a-network-add-on-flannel/explorable1.caption:
   source: lwo32i
-  linted: wiv3i3
-  text: Flannel 在每个节点上运行一个 Agent。它的路由都经过它自己的网络接口 `flannel.1`。
+  linted: 73is75
+  text: Flannel 在每个节点上运行一个 Agent。它添加的路由都走自己的网络接口 `flannel.1`。
 install-a-network-add-on-flannel/explorable1.alt:
   source: stxapf
   linted: m4vdch

@@ -183,8 +183,8 @@ scheduler/explorable1.title:
   text: 调度器挑选节点
 scheduler/explorable1.caption:
   source: 4qbg3o
-  linted: vr9nf3
-  text: 每个方块代表一个 CPU，灰色的已由其他 Pod 申请。节点越空，得分越高。
+  linted: u5g42y
+  text: 每个方块代表一个 CPU，灰色的已被其他 Pod 申请走了。节点越空，得分越高。
 scheduler/explorable1.alt:
   source: zkdci2
   linted: g6dzuo
@@ -368,8 +368,8 @@ find-the-missing-step/explorable1.results.0.text:
   text: '**Pod 分到了节点，却没有运行**，所以该怀疑那个节点的 kubelet。'
 find-the-missing-step/explorable1.results.1.text:
   source: gfffob
-  linted: rn5z35
-  text: '**Pod 已创建，但没有节点**，所以该怀疑调度器。'
+  linted: ie8lap
+  text: '**Pod 已创建，却没分到节点**，所以该怀疑调度器。'
 find-the-missing-step/explorable1.results.2.text:
   source: eodlnt
   linted: pw0ggz

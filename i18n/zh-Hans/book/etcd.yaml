@@ -126,8 +126,8 @@ electing-a-new-leader/explorable1.controls.back.label:
   text: 旧领导者回来
 electing-a-new-leader/explorable1.results.0.text:
   source: w8ke8d
-  linted: z13p1b
-  text: '**`etcd-1` 回来后成了跟随者**，因为它得知已有更新的任期 <<term>>。'
+  linted: 0m1vmj
+  text: '**`etcd-1` 回来后成了跟随者**，因为它得知集群已进入任期 <<term>>。'
 electing-a-new-leader/explorable1.results.1.text:
   source: 78jisx
   linted: yuqc7u
@@ -153,8 +153,8 @@ how-members-agree-raft/explorable1.title:
   text: 日志落后的成员无法当选
 how-members-agree-raft/explorable1.caption:
   source: uo099w
-  linted: dte4ph
-  text: 日志列出写入过的值。`etcd-3` 错过了写入的 4，随后领导者崩溃。
+  linted: ioz54x
+  text: 日志列出写入过的值。写入 4 时 `etcd-3` 没有收到，随后领导者崩溃。
 how-members-agree-raft/explorable1.alt:
   source: g560mo
   linted: loixt4
@@ -237,8 +237,8 @@ when-quorum-is-lost/explorable1.title:
   text: 落单成员的数据可能已经过时
 when-quorum-is-lost/explorable1.caption:
   source: 1il7hu
-  linted: 8omvm0
-  text: '`etcd-1` 错过了写入的 0。两种读取中，只有线性一致读会向多数派核实。'
+  linted: ynudet
+  text: 写入 0 时 `etcd-1` 没有收到。两种读取中，只有线性一致读会向多数派核实。
 when-quorum-is-lost/explorable1.alt:
   source: 5pvjsd
   linted: xexrug
@@ -302,8 +302,8 @@ lost-updates/explorable1.controls.reads.options.1.label:
   text: Bob 已写完
 lost-updates/explorable1.results.0.text:
   source: gfrgo7
-  linted: bc3thy
-  text: '**etcd 里是 <<stored>>，可 5 − 5 + 1 等于 1**。Ann 的写入抹掉了 Bob 的。'
+  linted: dik1kl
+  text: '**etcd 里是 <<stored>>，可 5 − 5 + 1 等于 1**。Ann 覆盖了 Bob 的写入。'
 lost-updates/explorable1.results.1.text:
   source: 88oau9
   linted: 9l6s72
@@ -449,8 +449,8 @@ snapshot-and-restore/explorable1.title:
   text: Raft 连错误也照样复制，所以要留快照
 snapshot-and-restore/explorable1.caption:
   source: at569z
-  linted: sphuzm
-  text: 卖出一把茶壶，再误把库存改成 0。`backup.db` 是快照。
+  linted: jf8xso
+  text: 卖出一把茶壶后，库存被误改成了 0。`backup.db` 是快照。
 snapshot-and-restore/explorable1.alt:
   source: 9logxt
   linted: b4qiy7
@@ -556,8 +556,8 @@ in-production/explorable1.results.6.text:
   text: '**正在选举**。候选者请求投票，算上自己这一票，它需要 5 票中的 <<quorum>> 票。'
 in-production/explorable1.results.7.text:
   source: ia4fic
-  linted: ognn3e
-  text: '**没有领导者能联系上多数派**。哪个跟随者的计时器先到期，就由它发起选举。'
+  linted: safh77
+  text: '**当前没有能联系上多数派的领导者**。哪个跟随者的计时器先到期，就由它发起选举。'
 in-production/explorable1.results.8.text:
   source: vuj9xb
   linted: td5kne

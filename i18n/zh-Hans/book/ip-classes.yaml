@@ -338,8 +338,8 @@ private-addresses/explorable1.alt:
   text: Pod web 和数据库在 10.0.0.0/8 里的同一个位置，所以 ping 丢失了。连着 VPN 的笔记本电脑在 172.16.0.0/12 里，打印机在 192.168.0.0/16 里。
 private-addresses/explorable1.results.0.text:
   source: 8busm7
-  linted: kbc18w
-  text: '**谁都可以用，所以两个网络可能选中同一段**。我们的集群和办公网都选了 `10.244.0.x`。'
+  linted: kzm9e1
+  text: '**私有地址谁都能用，所以两个网络可能撞上同一段**。集群和办公网都选了 `10.244.0.x`。'
 read-the-error:
   source: q93sgq
   linted: bous4o
@@ -449,8 +449,8 @@ where-does-a-block-end/explorable1.pictures.0.steps.1.label:
   text: 新建了 Service
 where-does-a-block-end/explorable1.results.0.text:
   source: vpf14c
-  linted: w8rvgl
-  text: '**响应的是 Service，而不是仓库**，所以 `web` 看不到任何报错。'
+  linted: dc1qax
+  text: '**响应的是 Service，而不是仓库服务器**，所以 `web` 看不到任何报错。'
 the-node-that-gets-no-pod-cidr:
   source: wgam87
   linted: tucbo0
@@ -476,8 +476,8 @@ the-node-that-gets-no-pod-cidr/explorable1.title:
   text: 规划网段：不与任何网络重叠，每个节点都有一个 /24
 the-node-that-gets-no-pod-cidr/explorable1.caption:
   source: h2lwds
-  linted: b8rnpm
-  text: 起初，集群的网段与仓库和办公网的网络重叠，随后换到了别处。
+  linted: wyqlx1
+  text: 起初，集群的网段与仓库、办公室的网络重叠，随后改用了别的网段。
 the-node-that-gets-no-pod-cidr/explorable1.alt:
   source: asf84t
   linted: my0383

@@ -17,8 +17,8 @@ meta.description:
   text: 客户端只用一条连接，加再多 Pod 也没用
 (top)/explorable1.caption:
   source: y99j36
-  linted: z9o721
-  text: 一张脸是一个请求，每个 Pod 能应付六个。
+  linted: 4rlhk7
+  text: 每个表情代表一个请求，一个 Pod 能应付六个。
 (top)/explorable1.alt:
   source: aa812g
   linted: ektam8
@@ -33,11 +33,11 @@ meta.description:
   text: '**<<sent>> 个请求全落在一个 Pod 上**，该给它找帮手了。'
 (top)/explorable1.results.1.text:
   source: bj2z8g
-  linted: 9qd13e
-  text: '**<<most>> 个请求仍然全落在 <<busiest>> 上**，因为 Service 只选了一次。'
+  linted: c04176
+  text: '**<<most>> 个请求仍然全落在 <<busiest>> 上**，因为 Service 只在建立连接时选了一次。'
 one-pod-gets-everything:
   source: wkpyvg
-  linted: ywkg2j
+  linted: 4qryjr
   text: |-
     ## Service 均衡的是连接
 
@@ -51,7 +51,7 @@ one-pod-gets-everything:
 
     [[2]]
 
-    kube-proxy 的规则是随机选择的（000-72），所以如果有成千上万个用完就走的访客，负载自然会均匀。麻烦出在少数既繁忙、又一连几个小时不断开的客户端上。**gRPC** 客户端就是这样：这种协议把所有调用都放在同一条连接上。
+    kube-proxy 的规则是随机选择的（000-72），所以如果有成千上万个来了就走的访客，负载自然会均匀。麻烦出在少数请求量大、一连几个小时都不断开的客户端上。**gRPC** 客户端就是这样：这种协议把所有调用都放在同一条连接上。
 
     [[3]]
 one-pod-gets-everything/explorable1.title:
@@ -72,15 +72,15 @@ one-pod-gets-everything/explorable1.results.0.text:
   text: '**<<connections>> 条连接就随机选 <<connections>> 次**，于是每个 Pod 分到 <<fewest>> 到 <<most>> 个请求。'
 endpoints:
   source: 6uq2xl
-  linted: x7ms82
+  linted: d9r46z
   text: |-
     ## 后端都记在 EndpointSlice 里
 
-    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把它们全部列出，包括尚未就绪、因而通常分不到连接的那些。
+    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把端点全部列出，未就绪的也在其中，只是它们通常分不到连接。
 
     [[1]]
 
-    怀疑客户端之前，先数一数就绪的有几个：
+    怀疑客户端之前，先数一数有几个端点就绪：
 
     [[2]]
 endpoints/explorable1.title:
@@ -118,16 +118,16 @@ four-layers-in-every-request/explorable1.title:
   text: 七层代理把一条连接变成多条
 four-layers-in-every-request/explorable1.caption:
   source: x1dyxr
-  linted: cvx9c6
-  text: 客户端又只用一条连接了，但这条连接到 nginx 为止。nginx 也有自己的 Service。
+  linted: oz4wsp
+  text: 客户端又只用一条连接了，但这次只连到 nginx。nginx 也有自己的 Service。
 four-layers-in-every-request/explorable1.alt:
   source: dhazej
-  linted: d65c9v
-  text: 客户端与 nginx 之间只有一条连接。12 个请求，nginx 每转发一个，就连接一次三个 Pod 前面的 Service。
+  linted: 2oqxga
+  text: 客户端与 nginx 之间只有一条连接。nginx 要转发 12 个请求，每次都新建连接，经 Service 到达三个 Pod 之一。
 four-layers-in-every-request/explorable1.results.0.text:
   source: 4oa8td
-  linted: y0gpvj
-  text: '**nginx 读出每个请求，并为它新建连接**。各个 Pod 分到 <<fewest>> 到 <<most>> 个，多少全凭运气。'
+  linted: ifzjug
+  text: '**nginx 读出每个请求，并为它新建连接**。每个 Pod 分到 <<fewest>> 到 <<most>> 个，多少全凭运气。'
 part-3-a-server-for-each-request:
   source: m9bn5v
   linted: hg6vrg
@@ -198,7 +198,7 @@ choose-the-pods-directly/explorable2.results.0.text:
   text: '**<<failed>> 个请求全部失败，新 Pod 却闲着**。nginx 还在访问旧 Pod。'
 least-connections:
   source: rmqcsa
-  linted: hray2g
+  linted: kbso3u
   text: |-
     ## 用最少连接应对慢 Pod
 
@@ -206,11 +206,11 @@ least-connections:
 
     [[1]]
 
-    代理看得出这一点，因为在 HTTP/1 中，每个未完成的请求都占着它的一条连接。于是它可以挑连接最少的后端，这种算法就叫**最少连接**（least connections）。
+    哪个 Pod 积压了请求，代理是看得出来的，因为在 HTTP/1 中，每个未完成的请求都占着它的一条连接。于是它可以挑连接最少的后端，这种算法就叫**最少连接**（least connections）。
 
     [[2]]
 
-    在 nginx 中，一组后端起个名字就是 `upstream`，算法写在其中：
+    nginx 用 `upstream` 定义一组后端并为它命名，算法就写在里面：
 
     [[3]]
 least-connections/explorable1.title:
@@ -227,12 +227,12 @@ least-connections/explorable1.alt:
   text: 每个 Pod 每秒收到一个请求。前两个 1 秒就能响应，第三个却要 8 秒，所以它的杯子溢了出来。
 least-connections/explorable1.results.0.text:
   source: q47y6x
-  linted: ud7x88
-  text: '**`api-3` 上最多时有 <<mostOpen>> 个请求在等**，每个都占着 nginx 的一条连接。'
+  linted: 0rtmhy
+  text: '**`api-3` 上最多积压了 <<mostOpen>> 个请求**，每个都占着 nginx 的一条连接。'
 least-connections/explorable2.title:
   source: v34h02
-  linted: tndimd
-  text: 最少连接会跳过还在忙的 Pod
+  linted: jpkjuc
+  text: 最少连接算法会跳过还在忙的 Pod
 least-connections/explorable2.caption:
   source: tkq6ae
   linted: ic5r9d
@@ -243,8 +243,8 @@ least-connections/explorable2.alt:
   text: nginx 把每个请求发给连接最少的 Pod。慢的 Pod 分到的很少，哪个杯子都没有溢出。
 least-connections/explorable2.results.0.text:
   source: exvxes
-  linted: h8sc04
-  text: '**每个 Pod 上最多只有 <<mostOpen>> 个请求在等**。<<sent>> 个请求里，慢的那个只分到 <<fewest>> 个。'
+  linted: xuafp7
+  text: '**每个 Pod 最多只积压 <<mostOpen>> 个请求**。<<sent>> 个请求里，慢 Pod 只分到 <<fewest>> 个。'
 from-outside:
   source: 4id2mh
   linted: z6v7y7
@@ -272,8 +272,8 @@ from-outside/explorable1.title:
   text: NodePort 在每个节点上对外开放同一个端口
 from-outside/explorable1.caption:
   source: 62qmr9
-  linted: 1f0ldt
-  text: 访客访问任一节点的 31000 端口。
+  linted: nb5jqd
+  text: 访客可以连接任一节点的 31000 端口。
 from-outside/explorable1.alt:
   source: isc0ya
   linted: roqg1j
@@ -308,7 +308,7 @@ from-outside/explorable2.results.0.text:
   text: '**访客只需要知道一个地址**，不必再记节点和它的端口。'
 ingress:
   source: l7xwno
-  linted: 8nhqwj
+  linted: o4s4jb
   text: |-
     ## Ingress：按主机名和路径路由
 
@@ -330,7 +330,7 @@ ingress:
 
     [[4]]
 
-    并不是每个代理都有控制器照管。在最后一关，nginx 又要由你自己来管。
+    并不是每个代理都配有控制器。到了最终关，nginx 又得由你自己来管。
 
     [[5]]
 ingress/explorable1.title:
@@ -359,11 +359,11 @@ ingress/explorable1.results.1.text:
   text: '**每个请求都到了自己的网站**，因为代理会读取主机名，再按 Ingress 转发。'
 playground:
   source: yguup5
-  linted: a4ut4s
+  linted: b9gl84
   text: |-
     ## 生产环境：比较不同的层次与算法
 
-    真实的请求是一阵一阵到来的，这里还有一个 Pod 很慢。找出两种办法，让三个 Pod 都能收到请求，再给慢的那个减负。
+    真实的请求是一阵一阵到来的，这里还有一个 Pod 很慢。找出两种办法，让三个 Pod 都能收到请求，再给慢 Pod 减负。
 
     [[1]]
 playground/explorable1.title:
@@ -412,19 +412,19 @@ playground/explorable1.results.0.text:
   text: '**请求全都发给了 <<busiest>>**。不管用什么算法，一条连接都只选一次。'
 playground/explorable1.results.1.text:
   source: uzraiw
-  linted: h77gh3
-  text: '**每个 Pod 各收到三分之一的请求**，所以请求在慢的那个上越积越多。'
+  linted: d6tzpz
+  text: '**每个 Pod 各收到三分之一的请求**，所以慢 Pod 上的请求越积越多。'
 playground/explorable1.results.2.text:
   source: pfei4p
   linted: g6t4so
   text: '**哪个杯子都没有溢出**。慢的 Pod 收到的请求较少，因为它忙的时候会被跳过。'
 client-side-balancing:
   source: mdmds8
-  linted: x0og99
+  linted: n1vn3a
   text: |-
     ## gRPC 与客户端负载均衡
 
-    一定要有代理吗？它的工作，客户端也可以自己做：解析无头 Service，连上每个 Pod，再轮流使用。这就是**客户端负载均衡**（client-side load balancing）。光有无头 Service 还不够，因为普通客户端只会连接其中一个地址。在 gRPC 中，默认策略 `pick_first` 只用一个地址，要把它改成 `round_robin`。这类客户端大多只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。
+    一定要有代理吗？代理做的事，客户端自己也能做：解析无头 Service，连上每个 Pod，再轮流使用。这就是**客户端负载均衡**（client-side load balancing）。光有无头 Service 还不够，因为普通客户端只会连接其中一个地址。在 gRPC 中，默认策略 `pick_first` 只用一个地址，要把它改成 `round_robin`。这类客户端大多只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。
 
     至此，给那个繁忙的 Pod 减负就有了三种办法：
 

@@ -137,8 +137,8 @@ across-nodes/explorable1.title:
   text: 跨节点时，数据包外面再套一层
 across-nodes/explorable1.caption:
   source: 4t7gp8
-  linted: 7vtvem
-  text: 节点有通往对方 Pod 的路由，但中间的路由器只认识节点。
+  linted: mydpa0
+  text: 两个节点都有通往对方 Pod 的路由，但中间的路由器只认识节点。
 across-nodes/explorable1.alt:
   source: c45yz1
   linted: rqn5vk
@@ -551,8 +551,8 @@ way-in/explorable1.results.0.text:
   text: '**控制器返回 404**，因为没有哪个 Ingress 匹配这个主机名。它不会建立第二条连接。'
 way-in/explorable1.results.1.text:
   source: 34sdip
-  linted: uaorwp
-  text: '**控制器读取主机名，建立第二条连接**，通向 `api`，再把响应转交给访客。'
+  linted: dp550h
+  text: '**控制器读取主机名，向 `api` 建立第二条连接**，再把响应转交给访客。'
 whole-trip:
   source: 4njg40
   linted: o08zx5

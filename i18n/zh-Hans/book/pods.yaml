@@ -144,8 +144,8 @@ volumes-are-shared-by-choice/explorable1.controls.mounted.label:
   text: '`server` 也挂载'
 volumes-are-shared-by-choice/explorable1.results.0.text:
   source: fmse26
-  linted: s15qri
-  text: '**两者同时看到同一个文件**，只是路径不同，并没有发生复制。'
+  linted: 15yv7z
+  text: '**两个容器同时看到同一个文件**，只是路径不同，无需复制。'
 volumes-are-shared-by-choice/explorable1.results.1.text:
   source: huzfph
   linted: rzlj5e
@@ -245,8 +245,8 @@ shared-memory/explorable1.results.0.text:
   text: '**主机名和共享内存都是 Pod 自带的**。主机名就是 Pod 的名称，`server` 也读到了共享内存里的内容。'
 shared-memory/explorable1.results.1.text:
   source: vca4x2
-  linted: xh5r7m
-  text: '**两个 Pod 就像两台主机**。主机名不同，`server` 也读不到对方的内存。'
+  linted: e226xb
+  text: '**两个 Pod 就像两台主机**。主机名不同，`server` 也读不到另一个 Pod 的内存。'
 processes-are-private-unless-you-share-them:
   source: onn56o
   linted: dtq01u

@@ -62,8 +62,8 @@ liveness-should-this-container-be-restarted/explorable1.title:
   text: 存活探针统计连续失败的次数
 liveness-should-this-container-be-restarted/explorable1.caption:
   source: 6pgri4
-  linted: wm5exs
-  text: 每颗心代表一次成功的探测。`wiki` 卡顿了三次，但从未卡死。
+  linted: 4w5jn9
+  text: 每个爱心代表一次成功的探测。`wiki` 卡顿了三次，但从未卡死。
 liveness-should-this-container-be-restarted/explorable1.alt:
   source: aetztb
   linted: x32txy

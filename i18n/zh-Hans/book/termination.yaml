@@ -281,8 +281,8 @@ rolling-out-without-losing-requests/explorable1.title:
   text: 滚动更新时，Pod 轮流退出
 rolling-out-without-losing-requests/explorable1.caption:
   source: 43x9t0
-  linted: rh2n36
-  text: 每一列是正在启动和已经就绪的 Pod。旧 Pod 退出前有 preStop 等待，所以没有请求失败。
+  linted: cn1qcj
+  text: 每一列显示启动中和已就绪的 Pod。旧 Pod 退出前会在 preStop 中等待，所以没有请求失败。
 rolling-out-without-losing-requests/explorable1.alt:
   source: wa4dc6
   linted: d7nl1b

@@ -57,8 +57,8 @@ hide-what-the-learner-must-find:
 
     对于其他图示，写了未知的位置时，错误消息会列出它的所有位置。
 drawings-for-levels:
-  source: z7bidx
-  linted: 6v34b9
+  source: 5pff0m
+  linted: 038seu
   text: |-
     ## 关卡所用的图
 
@@ -76,4 +76,4 @@ drawings-for-levels:
     | `lanes` | `termination` | `drag`（SIGTERM）、`dragGrace`（SIGKILL） | |
     | `journey` | `packet` | | `Place`、`Table` |
 
-    以 `drag` 开头的选项用来指定你自己命名的控件。`lanes` 需要 `show: handover` 和实验的 `traffic`，`bakery` 需要所属系列的那些容器，`journey` 需要 `map` 和要发送的 `calls`。
+    以 `drag` 开头的选项用来指定你自己命名的控件。`lanes` 需要 `show: handover` 和实验的 `traffic`，`bakery` 只为所属系列的容器提供目标，`journey` 需要 `map` 和要发送的 `calls`。

@@ -20,8 +20,8 @@ labs:
   text: 关卡和实验
 counted:
   source: u9wfx4
-  linted: jr41z6
-  text: 每个关卡、每个实验和测验各算一项，选做的实验不计入。
+  linted: yq9o8k
+  text: 每个关卡、实验和测验各算一项，选做的实验不计入。
 solved:
   source: j054q3
   linted: 7reft4
