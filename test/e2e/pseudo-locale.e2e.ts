@@ -7,7 +7,17 @@ import labText from "../../src/text/en/lab.json" with { type: "json" };
 import loopText from "../../src/features/lab/text/en/loop.json" with { type: "json" };
 import { top } from "../structure/tree.ts";
 import { englishIn, pseudo } from "../translations/pseudo-locale.ts";
-import { chapter, expect, labOf, waitForPrompt, type, showTools, captionOf, waitForGrade } from "./support/page.ts";
+import {
+  chapter,
+  expect,
+  hydrateAll,
+  labOf,
+  waitForPrompt,
+  type,
+  showTools,
+  captionOf,
+  waitForGrade,
+} from "./support/page.ts";
 
 /** The names of objects, probes, plugins, commands and keys in the chapter and its lab. */
 const NAMES = "web liveness readiness startup stuck app bridge apply Tab Ctrl";
@@ -92,11 +102,17 @@ test("a chapter and a checked lab show no English from outside the catalogs", as
   await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
   await page.locator('.chapter-list a[href="/deployments/"]').first().click();
   await expect(page.locator(".view-figure .view").first()).toBeVisible();
-  const inViews = await textsOf(page, ".view-figure .view > :not(.visually-hidden)");
+  // A chapter's views, labs and quizzes show their served HTML until they are hydrated.
+  await hydrateAll(page);
+  const readViews = (): Promise<readonly string[]> => textsOf(page, ".view-figure .view > :not(.visually-hidden)");
+  await expect.poll(async () => (await readViews()).filter((text) => englishIn(text, NAMES).length > 0)).toEqual([]);
+  const inViews = await readViews();
   await page.goBack();
   await page.locator(`.chapter-list a[href="${chapter}"]`).first().click();
   const lab = labOf(page, "probes/slow-starter");
   await expect(lab).toContainText(pseudo(words.labs["probes/slow-starter"]?.title ?? ""));
+  await page.locator(".chapter-question summary").click();
+  await expect(page.locator(".lab-open:disabled, .quiz-served, .chapter-question input:disabled")).toHaveCount(0);
 
   // A translation replaces the chapter's file, the contents, the glossary and the interview answers as a whole.
   const plain = (text: string): string =>
