@@ -104,8 +104,8 @@ networks-masks-and-cidr:
 
     [[2]]
 networks-masks-and-cidr/explorable1.title:
-  source: 9r1kb9
-  linted: wdbe7u
+  source: 5rkr6f
+  linted: meqo4m
   text: 如今由前缀决定大小：每短一位，网段就大一倍
 networks-masks-and-cidr/explorable1.caption:
   source: 3nau3e
