@@ -29,7 +29,7 @@ for (const source of SOURCES)
     await loadWork(page, STORED, source);
 
     const battery = await labAt(page, "components/one-battery");
-    const solved = battery.locator('.level-list [data-done="true"]');
+    const solved = battery.locator('.level-list a:has([data-done="true"])');
     // The other solved level has left the book.
     await expect(solved).toHaveCount(1);
     await expect(solved).toHaveAccessibleName(/^Level 1\b/);

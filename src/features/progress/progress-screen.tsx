@@ -26,7 +26,7 @@ export function ProgressScreen(): ReactNode {
   const subjects = SUBJECT_CHAPTERS.map((chapter) => mapSubject(state.progress, chapter));
   const count = countSolved(subjects.flatMap(({ levels }) => levels));
   return (
-    <main className="progress-page progress-map-page" data-styles="overview-css">
+    <main className="progress-page progress-map-page" data-styles="overview-css" data-has-rules={count.solved > 0}>
       <div className="progress-head">
         <div>
           <h1>{progressText.title()}</h1>
