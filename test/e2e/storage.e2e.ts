@@ -33,7 +33,7 @@ test("typed commands outlive their tab, and travel with the export @ci", async (
   await waitForPrompt(bench);
   await first.close();
   await page.goto("/progress/");
-  await expect(labOf(page, commandLab)).toContainText("started");
+  await expect(labOf(page, commandLab)).toContainText(/(?<!not )started/);
   const exported = await downloadText(page, "Export");
   expect(exported).toContain("kubectl create configmap mine");
   await expectWork(page);

@@ -7,10 +7,12 @@ import { progressText } from "./text/progress.ts";
 import { exportProgress } from "../../ui/export-progress.ts";
 import { OtherCopies } from "./other-copies.tsx";
 import { confirmThen } from "../../ui/confirm.ts";
+import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 
 /** Export, import and delete. */
 export function BackupControls(): ReactNode {
   const [message, setMessage] = useState("");
+  const isHydrated = useIsHydrated();
   const read = ({ target }: ChangeEvent<HTMLInputElement>): void => {
     const file = target.files?.[0];
     target.value = "";
@@ -31,16 +33,23 @@ export function BackupControls(): ReactNode {
   return (
     <>
       <p className="progress-buttons">
-        <button type="button" className="button-quiet" onClick={exportProgress}>
+        <button type="button" className="button-quiet" disabled={!isHydrated} onClick={exportProgress}>
           {progressText.exportAll()}
         </button>
         <label className="button-quiet">
           {progressText.importFile()}{" "}
-          <input type="file" accept="application/json,.json" className="visually-hidden" onChange={read} />
+          <input
+            type="file"
+            accept="application/json,.json"
+            className="visually-hidden"
+            disabled={!isHydrated}
+            onChange={read}
+          />
         </label>
         <button
           type="button"
           className="button-quiet"
+          disabled={!isHydrated}
           onClick={() => confirmThen(progressText.clearSure(), progressText.clear(), clear)}
         >
           {progressText.clear()}
