@@ -2,12 +2,12 @@ import "../../workbench/studio.lazy.css";
 import "./playground.lazy.css";
 import Link from "@docusaurus/Link";
 import { useHistory, useLocation } from "@docusaurus/router";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { useBenchCard } from "../../ui/loading/use-card.ts";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
 import type { Transcript } from "../../runtime/console/console.ts";
-import { keepInStep, sharedClock } from "./branches.ts";
+import { keepInStep } from "./branches.ts";
 import { ETCD_CLUSTER, FREE_CLUSTER } from "../../runtime/protocol/free-cluster.ts";
 import { startRemote } from "../../runtime/client/remote.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
@@ -70,7 +70,6 @@ function Running({ card, managed, session }: Props): ReactNode {
   const unsavedCount = Object.keys(unsaved ?? {}).length;
   const [isForking, setForking] = useState(false);
   const isForkReady = useStatus(fork?.session) === "ready";
-  const clock = useMemo(() => (fork === undefined ? session : sharedClock(session, fork.session)), [session, fork]);
   useEffect(() => {
     if (fork === undefined) return undefined;
     const stop = keepInStep(session, fork.session);
@@ -98,7 +97,13 @@ function Running({ card, managed, session }: Props): ReactNode {
   };
   const renderFork = (branch: Fork): ReactNode =>
     isForkReady ? (
-      <Branch card={card} clock={clock} {...branch} name={playgroundText.branchB()} remark={playgroundText.unsaved()} />
+      <Branch
+        card={card}
+        clock={session}
+        {...branch}
+        name={playgroundText.branchB()}
+        remark={playgroundText.unsaved()}
+      />
     ) : (
       <div className="studio-wait">
         <Starting session={branch.session} isRestored={false} onStartOver={() => setFork(undefined)} />
@@ -108,14 +113,14 @@ function Running({ card, managed, session }: Props): ReactNode {
     <>
       <div className="studio-bar" data-ready>
         <h1>{playgroundText.title()}</h1>
-        <TimeControl session={clock} />
+        <TimeControl session={session} />
         <button type="button" onClick={() => (isForking ? undefined : void toggleFork())}>
           {fork === undefined ? playgroundText.fork() : playgroundText.closeFork()}
         </button>
         <Menu card={card} session={session} view={choice.view} onReset={() => void managed.startOver()}>
           {unsavedCount === 0 ? null : <p>{playgroundText.notSaved({ count: unsavedCount })}</p>}
           <div className="pg-steps">
-            <StepButtons session={clock} />
+            <StepButtons session={session} />
           </div>
           {fork === undefined ? <TopologyChoice id={card.id} /> : null}
           <Link to="/drill/">{playgroundText.drill()}</Link>
@@ -128,7 +133,7 @@ function Running({ card, managed, session }: Props): ReactNode {
         <Branch
           card={card}
           session={session}
-          clock={clock}
+          clock={session}
           choice={choice}
           transcript={managed.transcript}
           drafts={managed.drafts}

@@ -1,6 +1,6 @@
 import type { RaftView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
-import { keepInStep, sharedClock } from "../../features/playground/branches.ts";
+import { keepInStep } from "../../features/playground/branches.ts";
 import { clusterIn, replicasIn } from "../../../test/sessions/session-cluster.ts";
 import { ETCD_CLUSTER, EXPERIMENTS, switchesOn, faultSwitchesOf, FREE_CLUSTER } from "./free-cluster.ts";
 import { type LocalSession, startLocal } from "../../worker/local.ts";
@@ -136,7 +136,8 @@ test("a fork keeps its original's time, and a change stays in its branch", async
     (view) => replicasIn(view).filter(({ name }) => name.startsWith("web-")).length,
   );
   expect(replicas).toEqual([3, 1]);
-  sharedClock(original, fork).seek(1000);
+  original.seek(1000);
+  expect(times()).toEqual([1000, 1000]);
   wait(original, 2);
   expect(times()).toEqual([3000, 3000]);
 });
