@@ -15,6 +15,8 @@ import {
   waitForLab,
   waitForPrompt,
 } from "./support/page.ts";
+import { solveLab } from "./support/solve-lab.ts";
+import { labAt } from "./support/stored-work.ts";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 
@@ -78,6 +80,20 @@ test("a solved stage counts as graded after a reload, until its files change", a
   await expect(result).toHaveText("to be checked");
 });
 
+test("a link to a stage offers no year, which would play other files", async ({ page }) => {
+  const [id, path] = ["project/open", "deploy/web.yaml"];
+  const bench = await openLab(page, embedPath, id);
+  await bench.getByLabel(path, { exact: true }).fill(labOf(id)!.solution.files[path]!);
+  await openMenu(bench);
+  await press(bench, "Copy a link to this moment");
+  await expect(bench.getByText("Copied.")).toBeVisible();
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(bench.getByText("This cluster came with a link")).toBeVisible();
+  await apply(bench);
+  await expect(bench.locator(".project-reward")).toBeVisible();
+  expect(await bench.getByRole("link", { name: /year|Next stage/ }).count()).toBe(0);
+});
+
 test("Start over in a level asks before it discards an edit", async ({ page }) => {
   const bench = await openLab(page, embedPath, "termination/save-the-requests");
   const editor = bench.locator(".wb-text");
@@ -87,6 +103,41 @@ test("Start over in a level asks before it discards an edit", async ({ page }) =
   await press(bench, "Start over");
   await decline(page);
   await expect(editor).toHaveValue(edited);
+});
+
+test("a solution that was open before the win stays closed after Start over", async ({ page }) => {
+  const id = "termination/save-the-requests";
+  const bench = await openLab(page, embedPath, id);
+  await openMenu(bench);
+  await press(bench, "Solution");
+  await solveLab(bench, labOf(id)!);
+  await openMenu(bench);
+  await press(bench, "Start over");
+  await expect(bench.locator(".level-outcome")).toHaveAttribute("data-won", "false");
+  expect(await bench.locator(".level-drawer").count()).toBe(0);
+});
+
+test("a reload keeps the step of a stage, an unsent answer and a skipped question", async ({ page }) => {
+  const step = page.locator("[data-bench] .lab-steps [aria-current]");
+  await press(await labAt(page, "project/orders"), "Next step");
+  await page.reload();
+  await expect.soft(step).toHaveText("2");
+
+  const bench = await labAt(page, "dns/how-many-queries");
+  const field = bench.locator(".lab-question").getByRole("textbox");
+  await field.fill("7");
+  await page.reload();
+  await expect.soft(field).toHaveValue("7");
+  await press(bench, "Skip");
+  const next = await step.innerText();
+  await page.reload();
+  await expect.soft(step).toHaveText(next);
+  await openMenu(bench);
+  await press(bench, "Start over");
+  await expect(field).toHaveValue("");
+  await page.reload();
+  await expect(step).toHaveText("1");
+  await expect(field).toHaveValue("");
 });
 
 test("Reset file asks before it discards an edit", async ({ page }) => {

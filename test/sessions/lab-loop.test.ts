@@ -27,6 +27,15 @@ test("commands complete the steps in any order, and the cluster shows what the s
   expect(await run(live, "kubectl get pod greeter")).toContain("Running");
 });
 
+test("starting over asks a skipped question again", async () => {
+  const live = await open("probes/slow-starter");
+  live.loop.choose({ skipped: ["restarts"] });
+  expect(live.position().current?.id).not.toBe("restarts");
+  live.loop.restart({});
+  await live.finish();
+  expect(live.position().current?.id).toBe("restarts");
+});
+
 test("Undo takes back the command that broke a rule, also across a reload", async () => {
   const live = await open("first-steps/run-a-pod");
   await run(live, "kubectl delete pod shop");

@@ -44,7 +44,7 @@ export interface ManagedSession {
   readonly openSavedWork: () => void;
   /** Gives up the cluster for a new one. A guest returns to their own work instead. Returns false if the learner declines. */
   readonly startOver: () => Promise<boolean>;
-  /** Deletes the stored cluster, commands and verdict, after the session was reset. */
+  /** Deletes the stored cluster, commands, verdict and bookmark, after the session was reset. */
   readonly forget: () => void;
   /** Stores this work in place of the present one, and builds a new cluster from it. */
   readonly replaceWork: (work: Pick<BestWork, "files" | "answers" | "commands">) => void;
@@ -130,6 +130,7 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
     autosave.current?.forget();
     store.moments.forget(card.id);
     store.storeLastFailure(undefined);
+    store.storeBookmark(card, undefined);
     saveCommands(store, card, []);
   };
   const openSavedWork = (): void => {

@@ -2,6 +2,7 @@
 // is mounted. A guest, who has opened someone's link, gets one in memory, and so cannot change their own work.
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import type { Moment } from "../../runtime/protocol/moment.ts";
+import { NO_BOOKMARK, readBookmark, storeBookmark } from "../../runtime/storage/bookmark.ts";
 import { claimLab } from "../../runtime/storage/claim-lab.ts";
 import { readLastFailure, storeLastFailure } from "../../runtime/storage/last-failure.ts";
 import { type MomentStore, momentStore } from "../../runtime/storage/moment-store.ts";
@@ -18,6 +19,8 @@ export interface WorkStore {
   readonly writeProject: typeof writeProject;
   readonly readLastFailure: typeof readLastFailure;
   readonly storeLastFailure: typeof storeLastFailure;
+  readonly readBookmark: typeof readBookmark;
+  readonly storeBookmark: typeof storeBookmark;
   readonly claimLab: typeof claimLab;
 }
 
@@ -30,6 +33,8 @@ export function browserWorkStore(): WorkStore {
     writeProject,
     readLastFailure,
     storeLastFailure,
+    readBookmark,
+    storeBookmark,
     claimLab,
   };
 }
@@ -48,6 +53,8 @@ export function guestWorkStore(card: BenchCard, { answers }: Moment): WorkStore 
     },
     readLastFailure: () => undefined,
     storeLastFailure: doNothing,
+    readBookmark: () => NO_BOOKMARK,
+    storeBookmark: doNothing,
     claimLab: () => doNothing,
   };
 }

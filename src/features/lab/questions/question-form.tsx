@@ -32,7 +32,7 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
   const { card, attempt, goOn } = lab;
   const { question, row } = step;
   // What the form shows: what the learner has entered, or else their stored answer.
-  const draft = lab.drafts[step.id] ?? createDraft(attempt.answers, step);
+  const draft = lab.bookmark.drafts[step.id] ?? createDraft(attempt.answers, step);
   const verdict = judgeDraft(lab, step, draft);
   const canSkip = areQuestionsOptional(card);
   const mayStayWrong = canSkip && verdict.kind === "wrong";

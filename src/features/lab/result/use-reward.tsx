@@ -9,7 +9,13 @@ import type { RunningLab } from "../state/use-loop.ts";
  * reward is a view of the learner's running shop, which replaces the picture until they go back to work. At other times
  * it is null.
  */
-export function useReward({ card, session, state, checked }: RunningLab): readonly [ReactNode, close: () => void] {
+export function useReward({
+  card,
+  session,
+  attempt,
+  state,
+  checked,
+}: RunningLab): readonly [ReactNode, close: () => void] {
   // Each of the learner's actions that solves the stage earns the reward once, so closing it notes that action.
   const [rewardedAction, setRewardedAction] = useState<LearnerAction>();
   const latestAction = state.result?.action;
@@ -27,6 +33,7 @@ export function useReward({ card, session, state, checked }: RunningLab): readon
     const applyButton = `[data-bench="${card.id}"] .wb-apply`;
     requestAnimationFrame(() => document.querySelector<HTMLElement>(applyButton)?.focus());
   };
-  const reward = <LazyReward stage={card.stage} session={session} onClose={backToFiles} />;
+  const isFromLink = attempt.stageWork?.isFromLink === true;
+  const reward = <LazyReward stage={card.stage} session={session} isFromLink={isFromLink} onClose={backToFiles} />;
   return [reward, close];
 }

@@ -20,6 +20,7 @@ import { createDraft } from "../model/steps/parts.ts";
 import { Question } from "../questions/question.tsx";
 import { findSubjectFile, SubjectFile } from "../questions/subject.tsx";
 import { findStartState } from "../../../workbench/session/find-start-state.ts";
+import type { Bookmark } from "../../../runtime/storage/bookmark.ts";
 import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { needsTerminal, opensInTerminal, TerminalStack } from "../widgets/terminal-stack.tsx";
@@ -31,13 +32,18 @@ interface Props {
   readonly card: BenchCard;
 }
 
+interface GuideProps extends Props {
+  readonly wasTried: boolean;
+  readonly bookmark: Bookmark;
+}
+
 /**
- * The task's pane, with the first step. A lab that was tried before says that it is resuming instead, because the step
+ * The task's pane, with the first step or the bookmarked one. A lab that was tried before says that it is resuming instead, because the step
  * that the learner has reached is known only once their work is graded.
  */
-export function EarlyGuide({ card, wasTried }: Props & { readonly wasTried: boolean }): ReactNode {
+export function EarlyGuide({ card, wasTried, bookmark }: GuideProps): ReactNode {
   const isStage = card.stage !== undefined;
-  if (wasTried && !isStage)
+  if (!isStage && (wasTried || bookmark.skipped.length > 0))
     return (
       <GuideFrame card={card} head={null}>
         <p>{loopText.resuming()}</p>
@@ -45,7 +51,7 @@ export function EarlyGuide({ card, wasTried }: Props & { readonly wasTried: bool
     );
   // Without a grade, no step is marked as done.
   const steps = isStage ? listStageSteps(card.words.task) : markSteps(card, undefined);
-  const [first] = steps;
+  const first = steps.find(({ id }) => id === bookmark.step) ?? steps[0];
   return (
     <GuideFrame card={card} head={<StepList steps={steps} current={first} />}>
       {first !== undefined ? (
@@ -58,7 +64,7 @@ export function EarlyGuide({ card, wasTried }: Props & { readonly wasTried: bool
       )}
       {isQuestion(first) ? (
         <div className="lab-question">
-          <Question card={card} step={first} value={createDraft(NO_ANSWERS, first)} />
+          <Question card={card} step={first} value={bookmark.drafts[first.id] ?? createDraft(NO_ANSWERS, first)} />
           <div className="lab-question-buttons" />
         </div>
       ) : null}

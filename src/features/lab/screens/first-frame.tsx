@@ -9,6 +9,7 @@ import { editedFiles, filesInTask, givenFilesOf, isStageBench } from "../../../w
 import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
 import { type LabPanes, Layout, needsCluster } from "../widgets/layout.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
+import { NO_BOOKMARK, readBookmark } from "../../../runtime/storage/bookmark.ts";
 import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { EarlyGuide, EarlyOutcome, EarlyCluster, EarlyTerminal, findEarlySubject } from "./early-panes.tsx";
@@ -62,7 +63,7 @@ function usePanes({ card, open }: Props): LabPanes {
   );
   return {
     hasPicture,
-    guide: <EarlyGuide card={card} wasTried={wasTried} />,
+    guide: <EarlyGuide card={card} wasTried={wasTried} bookmark={isFromLink ? NO_BOOKMARK : readBookmark(card)} />,
     files: hasEarlyEditor(card, open) ? editor : null,
     terminal: hasCluster && !onlyAsksQuestions ? <EarlyTerminal card={card} /> : null,
     outcome: (

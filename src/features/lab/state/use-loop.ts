@@ -3,10 +3,13 @@ import type { Answer } from "@workbook/labs";
 import { useEffect, useEffectEvent, useMemo, useState, useSyncExternalStore } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
+import { type Bookmark, NO_BOOKMARK } from "../../../runtime/storage/bookmark.ts";
+import type { WorkStore } from "../../../workbench/session/work-store.ts";
 import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";
 import type { LabAttempt } from "./use-attempt.ts";
+import { useStateWhile } from "./use-state-while.ts";
 import { LabLoop, type OnGraded } from "../model/loop/loop.ts";
-import type { TaskPosition } from "../model/steps/position.ts";
+import type { StepChoices, TaskPosition } from "../model/steps/position.ts";
 import type { LoopState } from "../model/grade/state.ts";
 
 interface Options {
@@ -16,6 +19,7 @@ interface Options {
   readonly session: Session;
   /** The learner's saved work. */
   readonly attempt: LabAttempt;
+  readonly store: WorkStore;
   /** Enters a line in the terminal. */
   readonly type: (line: string) => void;
   /** Counts the times that the lab was started over. */
@@ -39,8 +43,10 @@ export interface RunningLab extends Pick<Options, "card" | "session" | "attempt"
   readonly checked: CheckedWork;
   /** Shows this step until the learner next changes something. */
   readonly choose: (step: string) => void;
-  /** What the learner has entered in each step's form, whether or not it was submitted. */
-  readonly drafts: LabAttempt["answers"];
+  /** What the learner has chosen in the task without handing it in. */
+  readonly bookmark: Bookmark;
+  /** Shows this step of a stage, whose steps are not graded one by one. */
+  readonly turnTo: (step: string) => void;
   /** Notes what is entered in a step's form, without grading it. */
   readonly draft: (step: string, value: Answer) => void;
   /** Stores and grades these answers. The step stays in view. */
@@ -52,9 +58,10 @@ export interface RunningLab extends Pick<Options, "card" | "session" | "attempt"
 /**
  * Creates the lab's `LabLoop` once, stores the score of each grade, and renders again when the loop's state changes.
  */
-export function useLoop({ card, session, attempt, type, resetCount }: Options): RunningLab {
+export function useLoop({ card, session, attempt, store, type, resetCount }: Options): RunningLab {
   const { sync, answers, lastFailure } = attempt;
-  const [loop] = useState(() => new LabLoop({ card, session, type, sync, answers }));
+  const [bookmark, mark] = useBookmark({ card, store, resetCount });
+  const [loop] = useState(() => new LabLoop({ card, session, type, sync, answers, skipped: bookmark.skipped }));
   const storeGrade = useEffectEvent<OnGraded>(({ action, submission }, report) => {
     // Opening the lab and Undo are graded too, but only an action that is recorded with its id counts as a try.
     const countsAsTry = action.kind === "change" || action.kind === "answer";
@@ -68,7 +75,6 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
   useEffect(() => (resetCount > 0 ? restart() : undefined), [resetCount]);
   const state = useSyncExternalStore(loop.subscribe, loop.state);
   const { position } = state;
-  const formEntries = useDrafts(resetCount);
   const currentStepId = position.current?.id;
   return {
     card,
@@ -81,20 +87,36 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     isResuming: isResuming({ attempt, resetCount }, state),
     checked: toCheckedWork(attempt, state),
     choose: (step) => loop.choose({ chosen: step }),
-    ...formEntries,
+    bookmark,
+    turnTo: (step) => mark({ step }),
+    draft: (step, value) => mark({ drafts: { ...bookmark.drafts, [step]: value } }),
     answer: (changed) => {
       loop.choose({ chosen: currentStepId });
       loop.answer(attempt.answer(changed));
+      // The form now shows the stored answer, which a restore or another tab may change.
+      mark({ drafts: Object.fromEntries(Object.entries(bookmark.drafts).filter(([step]) => step !== currentStepId)) });
     },
-    goOn: () => leaveCurrentStep(loop, state),
+    goOn: () => {
+      const choices = leaveCurrentStep(state);
+      loop.choose(choices);
+      mark({ skipped: choices.skipped });
+    },
   };
 }
 
-/** Keeps what is entered in the forms until the lab is started over. */
-function useDrafts(resetCount: number): Pick<RunningLab, "drafts" | "draft"> {
-  const [stored, setStored] = useState<Pick<RunningLab, "drafts"> & Pick<Options, "resetCount">>();
-  const drafts = stored?.resetCount === resetCount ? stored.drafts : {};
-  return { drafts, draft: (step, value) => setStored({ resetCount, drafts: { ...drafts, [step]: value } }) };
+/** Returns the bookmark, and a function that changes and stores it. It lasts until the lab is started over. */
+function useBookmark({
+  card,
+  store,
+  resetCount,
+}: Pick<Options, "card" | "store" | "resetCount">): readonly [Bookmark, (change: Partial<Bookmark>) => void] {
+  const [bookmark = NO_BOOKMARK, setBookmark] = useStateWhile(resetCount, () => store.readBookmark(card));
+  const mark = (change: Partial<Bookmark>): void => {
+    const changed = { ...bookmark, ...change };
+    setBookmark(changed);
+    store.storeBookmark(card, changed);
+  };
+  return [bookmark, mark];
 }
 
 function toCheckedWork({ files, work, wasSolved, stageWork }: LabAttempt, { result, grading }: LoopState): CheckedWork {
@@ -106,13 +128,13 @@ function toCheckedWork({ files, work, wasSolved, stageWork }: LabAttempt, { resu
 }
 
 /** Marks the current step as skipped. Without a `chosen` step, the loop then shows the first open one. */
-function leaveCurrentStep(loop: LabLoop, state: ReturnType<LabLoop["state"]>): void {
+function leaveCurrentStep(state: ReturnType<LabLoop["state"]>): StepChoices {
   const { result, position, choices } = state;
   const { current } = position;
   const skipped = current === undefined ? choices.skipped : [...choices.skipped, current.id];
   // A solved lab shows no further step by itself, but the learner may want to finish a table.
   const chosen = result?.isSolved === true ? findNextRow(position) : undefined;
-  loop.choose({ chosen, skipped });
+  return { chosen, skipped };
 }
 
 /**

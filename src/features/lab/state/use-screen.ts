@@ -44,7 +44,7 @@ interface ScreenParts {
  */
 export function useScreen({ card, managed, session }: ScreenProps, options: TerminalOptions): ScreenParts {
   // `transcript` is the terminal's earlier output.
-  const { transcript } = managed;
+  const { transcript, store } = managed;
   const attempt = useAttempt(managed, session);
   const [resetCount, startOver] = useStartOver(managed, attempt);
   const [terminal, type, offer] = useTerminal({
@@ -56,7 +56,7 @@ export function useScreen({ card, managed, session }: ScreenProps, options: Term
     session,
     transcript,
   });
-  const lab = useLoop({ card, session, attempt, type, resetCount });
+  const lab = useLoop({ card, session, attempt, store, type, resetCount });
   // A level can begin with a command at the prompt. It is offered on the first visit, and after each reset.
   // The prompt that was shown while the engine loaded has usually offered it already, and its text is taken over.
   const [hasEarlyText] = useState(() => hasEarlyKeys(card.id));

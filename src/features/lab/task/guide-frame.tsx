@@ -9,6 +9,7 @@ import type { ExampleTarget } from "../series/insert-example.ts";
 import { FoldedExample } from "../series/example.tsx";
 import { listStageSteps } from "../model/steps/stage-steps.ts";
 import type { TaskStep } from "../model/steps/steps.ts";
+import { useStateWhile } from "../state/use-state-while.ts";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "../widgets/brief.tsx";
 
@@ -83,21 +84,18 @@ export function GuideFrame(props: Props): ReactNode {
   );
 }
 
-/** Remembers which drawer is open. A new hint opens the help. */
+/** Remembers which drawer is open. A new hint opens the help, and solving the lab closes it. */
 function useOpenedDrawer(
   isSolved: boolean,
   hintCount: number,
 ): readonly [Drawer | undefined, (drawer?: Drawer) => void] {
-  const [opened, setOpened] = useState<{ readonly drawer: Drawer | undefined; readonly wasSolved: boolean }>();
-  const open = (drawer?: Drawer): void => setOpened({ drawer, wasSolved: isSolved });
+  const [opened, open] = useStateWhile<Drawer>(isSolved);
   const [previousHintCount, setPreviousHintCount] = useState(hintCount);
   if (hintCount !== previousHintCount) {
     setPreviousHintCount(hintCount);
     open("help");
   }
-  // A drawer that was opened before the lab was solved is hidden afterward, and the other way round.
-  const isStillOpen = opened?.wasSolved === isSolved;
-  return [isStillOpen ? opened.drawer : undefined, open];
+  return [opened, open];
 }
 
 /** A finale has its own help. A stage, which is one lab of a longer project, shows its whole task unless that has steps. */

@@ -1,4 +1,4 @@
-import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
+import { type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
 import { Inline } from "../../../ui/prose.tsx";
@@ -77,14 +77,13 @@ function LabGuide({ lab, score, isWinning, levelHelp, onRun }: GuideProps): Reac
 
 /** A stage's checks, with its whole task, or below the step of it that the learner has turned to. */
 function StageGuide({ lab, score, stage, onRun }: ScoreProps & { readonly stage: StageCard }): ReactNode {
-  const { card, checked, attempt } = lab;
+  const { card, checked, attempt, bookmark, turnTo } = lab;
   const { isSolved } = checked;
-  const [chosen, choose] = useState<string>();
   const steps = isSolved ? [] : listStageSteps(card.words.task);
-  const current = steps.find(({ id }) => id === chosen) ?? steps[0];
+  const current = steps.find(({ id }) => id === bookmark.step) ?? steps[0];
   const next = current && steps[steps.indexOf(current) + 1];
   const textBox = useScrollToNewStep(current?.text);
-  const head = <StepList steps={steps} current={current} onChoose={choose} allowsAnyOrder />;
+  const head = <StepList steps={steps} current={current} onChoose={turnTo} allowsAnyOrder />;
   const frameProps = { card, head, help: <Help lab={lab} />, onRun, isSolved, hintCount: attempt.hints };
   return (
     <GuideFrame {...frameProps}>
@@ -95,7 +94,7 @@ function StageGuide({ lab, score, stage, onRun }: ScoreProps & { readonly stage:
         </div>
       )}
       {next === undefined ? null : (
-        <button type="button" onClick={() => choose(next.id)}>
+        <button type="button" onClick={() => turnTo(next.id)}>
           {loopText.nextStep()}
         </button>
       )}
@@ -152,11 +151,13 @@ function Solved({ lab, score }: Omit<ScoreProps, "onRun">): ReactNode {
     </>
   );
   if (card.level !== undefined) return <FinaleWin lab={lab}>{points}</FinaleWin>;
+  // The next stage and the year go on with the learner's own files, and not with those of a link.
+  const ownStage = lab.attempt.stageWork?.isFromLink === true ? undefined : card.stage;
   const lessons = card.stage === undefined ? listLessons(card) : [];
   return (
     <div ref={reveal} className="lab-ending" data-outdated={state.isEdited}>
       <SolvedHeading />
-      <NextStep lab={card.id} stage={card.stage} />
+      <NextStep lab={card.id} stage={ownStage} />
       {points}
       <ul>
         {lessons.map((lesson) => (

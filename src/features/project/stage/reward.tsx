@@ -11,11 +11,13 @@ import { OWN_YEAR, useProjectPage } from "./stage-link.tsx";
 export interface RewardProps {
   readonly stage: StageCard;
   readonly session: Session;
+  /** The year plays the learner's own files, so it is not offered for those of a link. */
+  readonly isFromLink: boolean;
   readonly onClose: () => void;
 }
 
 /** A solved stage of the book's project: the page that the learner's cluster serves, and what the shop has survived. */
-export function Reward({ stage, session, onClose }: RewardProps): ReactNode {
+export function Reward({ stage, session, isFromLink, onClose }: RewardProps): ReactNode {
   const page = useSteadyPage(session);
   const projectPage = useProjectPage(stage.project);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -53,7 +55,9 @@ export function Reward({ stage, session, onClose }: RewardProps): ReactNode {
         <button type="button" onClick={onClose}>
           {projectText.backToFiles()}
         </button>
-        {stage.year === undefined ? <a href={projectPage + OWN_YEAR}>{projectText.yearSoFar()}</a> : null}
+        {stage.year === undefined && !isFromLink ? (
+          <a href={projectPage + OWN_YEAR}>{projectText.yearSoFar()}</a>
+        ) : null}
       </footer>
     </div>
   );

@@ -3,6 +3,7 @@ import { ifReadable } from "../attempt-store.ts";
 import type { Backup, OtherCopy, WorkCopy } from "./backup-file.ts";
 import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup-merge.ts";
 import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
+import { clearBookmarks } from "../bookmark.ts";
 import { claimLab } from "../claim-lab.ts";
 import { examStore } from "../work/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../work/incident-attempt.ts";
@@ -59,6 +60,7 @@ export function deleteAllWork(): void {
   progressStore().clear();
   momentStore().clear();
   storeLastFailure(undefined);
+  clearBookmarks();
   clearQuizDrafts();
   clearRounds();
   examStore.clear();

@@ -31,6 +31,8 @@ export interface LoopOptions {
   /** The files in the editor. */
   readonly sync: Pick<FileSync, "files" | "subscribe">;
   readonly answers: Submission["answers"];
+  /** The steps that were skipped before a reload. */
+  readonly skipped?: StepChoices["skipped"];
   /** Enters a line in the terminal. */
   readonly type: (line: string) => void;
 }
@@ -66,14 +68,15 @@ export class LabLoop {
   #hasAnsweredLast = false;
   /** The drag or the burst of typing that is under way. */
   #gesture: Gesture | undefined;
-  #choices: StepChoices = { chosen: undefined, skipped: [] };
+  #choices: StepChoices;
   /** The last result that `#actOnResult` has handled. */
   #handledResult: Result | undefined;
   #onGraded: OnGraded | undefined;
 
   constructor(options: LoopOptions) {
     this.#options = options;
-    const { card, session } = options;
+    const { card, session, skipped = [] } = options;
+    this.#choices = { chosen: undefined, skipped };
     this.#evaluator = new EvaluatorRunner({
       card,
       worker: session,
@@ -189,6 +192,7 @@ export class LabLoop {
   readonly restart = (answers: Submission["answers"]): void => {
     this.#applier.reset();
     this.#hasChangeFailed = false;
+    this.#choices = { chosen: undefined, skipped: [] };
     this.#clearGrade();
     this.#gradeMove("opening", { files: this.#options.sync.files(), answers, commands: [] });
   };
