@@ -3,7 +3,7 @@ import useBaseUrl from "@docusaurus/useBaseUrl";
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { searchText } from "../text/search.ts";
-import type { SearchHit, SearchIndex } from "./find-pages.ts";
+import type { SearchHit } from "./find-pages.ts";
 import { isComposing } from "../../../ui/input-method.ts";
 
 /** Search over all chapters. The index is loaded with the first letter typed; it exists in a built site only. */
@@ -96,8 +96,6 @@ const NO_RESULTS = { hits: [], status: "" } as const;
 
 function useSearch(): Search {
   const base = useBaseUrl("/pagefind/");
-  const index = useRef<Promise<SearchIndex> | undefined>(undefined);
-  const failures = useRef(0);
   /** Lets a response be dropped if the reader has since cleared or changed the query. */
   const latestRequest = useRef(0);
   const [results, setResults] = useState<Pick<Search, "hits" | "status">>(NO_RESULTS);
@@ -109,14 +107,13 @@ function useSearch(): Search {
     if (text.trim() === "") return clear();
     const request = (latestRequest.current += 1);
     try {
-      const { findPages, openIndex } = await import("./find-pages.ts");
-      index.current ??= openIndex(base, failures.current);
-      const [opened] = await Promise.all([
-        index.current,
+      const { currentSearch } = await import("./current-index.ts");
+      const [findPages] = await Promise.all([
+        currentSearch(base),
         new Promise((resolve) => setTimeout(resolve, then === undefined ? TYPING_PAUSE_MILLIS : 0)),
       ]);
       if (request !== latestRequest.current) return;
-      const hits = await findPages(opened, text);
+      const hits = await findPages(text);
       if (request !== latestRequest.current) return;
       // Pagefind reports a part of its index that did not load as no results.
       const status =
@@ -124,8 +121,6 @@ function useSearch(): Search {
       flushSync(() => setResults({ hits, status }));
       then?.();
     } catch {
-      index.current = undefined;
-      failures.current += 1;
       if (request === latestRequest.current) setResults({ hits: [], status: whyUnavailable() });
     }
   };
