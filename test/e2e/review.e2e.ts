@@ -5,7 +5,7 @@ import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
-import { pages, questionsOn, storedProgress } from "./support/quiz.ts";
+import { openQuestion, pages, questionsOn, storedProgress } from "./support/quiz.ts";
 
 const index = makeQuestionIndex(pages);
 
@@ -75,4 +75,13 @@ test("cramming asks the chosen chapters, keeps its round, and stores no answers"
   await page.reload();
   await expect(page.locator(".quiz-steps [aria-current]")).toHaveText("2");
   expect(await storedProgress(page)).toBeNull();
+});
+
+test("an empty review asks a question that is missed in another tab", async ({ page, context }) => {
+  await page.goto("/review/");
+  await expect(page.getByText("Nothing is due")).toBeVisible();
+  const { item } = questionsOn("probes")[0]!;
+  const form = await openQuestion(await context.newPage(), "/probes/", item);
+  await form.getByRole("button", { name: "Show the answer" }).click();
+  await expect(page.locator(`[data-item="${item.id}"]`)).toBeVisible();
 });
