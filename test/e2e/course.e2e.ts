@@ -1,4 +1,6 @@
 // What makes the book a course: resuming, the contents, rules, hints, and links to what has moved.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { labs } from "@workbook/labs";
 import { readLevels } from "../../src/lab-files/level-files.ts";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
@@ -62,6 +64,15 @@ test("the home page resumes where the reader stopped, and the contents show what
   await page.locator(".progress-others summary", { hasText: "First steps" }).click();
   await page.getByRole("button", { name: "First steps Complete" }).click();
   await expect(page.getByRole("dialog", { name: /^First steps/ })).toContainText("solved");
+});
+
+test("someone's link to a level does not move Continue", async ({ page }) => {
+  await page.goto(chapter);
+  await expect.poll(() => storedPlace(page)).toMatchObject({ page: "probes" });
+  const link = readFileSync(join(top, "test/released/stored-0.8.0/level-link.txt"), "utf8");
+  await page.goto(link.trim().replace("/embed/", "/termination/"));
+  await waitForLab(page, "termination/save-the-requests");
+  expect(await storedPlace(page)).toMatchObject({ page: "probes" });
 });
 
 test("Continue returns to a level, and to the text once the learner has read on", async ({ page }) => {

@@ -1,21 +1,24 @@
 import { useEffect, useRef } from "react";
 import { isPlayground } from "../../runtime/protocol/playground.ts";
 import { savePlace } from "../../runtime/storage/place.ts";
+import { withoutMoment } from "../use-open-lab.ts";
 
 const SAVE_DELAY_MILLIS = 300;
 
-/** Remembers the lab, level or quiz question that is open, or else the section that the reader has reached. */
+/** Remembers the lab, level or quiz question that is open, or else the section that the reader has reached. A shared link leaves the place alone. */
 export function useSaveReadingPosition(page: string, { search, hash }: Pick<Location, "search" | "hash">): void {
   const named = new URLSearchParams(search).get("lab");
   const lab = named === null || isPlayground(named) ? undefined : named;
   const question = /^#quiz-(?:from-)?(.+)$/.exec(hash)?.[1];
+  const isGuest = withoutMoment(hash) !== hash;
   const hasOpened = useRef(false);
   useEffect(() => {
+    if (isGuest) return undefined;
     if (lab === undefined && question === undefined) return followReader(page, { isBack: hasOpened.current });
     hasOpened.current = true;
     savePlace(lab === undefined ? { page, question } : { page, lab });
     return undefined;
-  }, [page, lab, question]);
+  }, [page, lab, question, isGuest]);
 }
 
 /** Saves the section after each scroll, until the returned function is called. What was closed stays the place until the reader goes on. */
