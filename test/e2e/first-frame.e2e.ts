@@ -4,6 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import { assertWithinBudget } from "../site/size-budgets.ts";
 import { embedPath, axe, AXE, expect, labOf, waitForPrompt, scrollToHydrated, screenOf, test } from "./support/page.ts";
 import { scriptsWith } from "./support/scripts.ts";
+import { storedCluster } from "./support/stored-work.ts";
 
 const id = "first-steps/run-a-pod";
 
@@ -102,9 +103,7 @@ test(
     await expect(bench.getByLabel("pods.yaml", { exact: true })).toHaveValue("# before\n# end\n");
     await expect(page.locator("#__docusaurus")).toHaveAttribute("inert");
 
-    await expect
-      .poll(() => page.evaluate(() => sessionStorage.getItem("workbook.moment.first-steps/fix-two-pods")))
-      .toContain("early");
+    await expect.poll(() => storedCluster(page, "first-steps/fix-two-pods")).toContain("early");
     await holdBack(page);
     await page.reload({ waitUntil: "domcontentloaded" });
     await expect(first).toContainText("Restoring your cluster");

@@ -18,6 +18,7 @@ import {
   showTools,
   openHelp,
 } from "./support/page.ts";
+import { storedCluster } from "./support/stored-work.ts";
 
 const id = "first-steps/run-a-pod";
 
@@ -37,9 +38,7 @@ test("a reload in the middle loses nothing", async ({ page }) => {
   const bench = await openLab(page, embedPath, id);
   await type(bench, "kubectl create namespace kept");
   await waitForPrompt(bench);
-  await expect
-    .poll(() => page.evaluate((lab) => sessionStorage.getItem(`workbook.moment.${lab}`), id))
-    .toContain("namespace/kept created");
+  await expect.poll(() => storedCluster(page, id)).toContain("namespace/kept created");
   await page.reload();
   await expect(screenOf(bench)).toContainText("namespace/kept created");
   await type(bench, "kubectl get namespace kept -o name");
@@ -84,6 +83,7 @@ test("what one tab deletes, another does not bring back", async ({ page, context
   await expect(line).toContainText("not started");
   const stored = (): Promise<string | null> => page.evaluate(() => localStorage.getItem("workbook.record"));
   await expect.poll(stored).toBeNull();
+  await page.getByRole("button", { name: "Continue in this tab" }).click();
   await openHelp(page.locator("[data-bench]"));
   await page.getByRole("button", { name: "Show hint 1 of 3" }).click();
   await expect.poll(stored).toContain(id);
@@ -127,9 +127,7 @@ test(
     await bench.getByRole("button", { name: "Copy a link to this moment" }).click();
     await expect(bench.getByText("Copied.")).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
-    await expect
-      .poll(() => page.evaluate(() => sessionStorage.getItem("workbook.moment.play/probes")))
-      .toContain("condition met");
+    await expect.poll(() => storedCluster(page, "play/probes")).toContain("condition met");
     await page.reload();
     await expect(screenOf(bench)).toContainText("condition met");
     await page.goto("/");

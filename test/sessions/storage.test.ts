@@ -114,6 +114,14 @@ describe("stored clusters", () => {
     expect(await inTab(database, tab).find(id)).toEqual(kept);
   });
 
+  test("that another tab has deleted do not return from this tab's copy", async () => {
+    const database = databaseOf();
+    const store = inTab(database);
+    await store.keep(kept);
+    inTab(database).forget(id);
+    expect(await store.find(id)).toBeUndefined();
+  });
+
   test("that 0.1.0 left in the tab move to the database, and their commands to the progress", async () => {
     const database = databaseOf();
     const progress = createProgressStore(storageOf("local-storage.json"));

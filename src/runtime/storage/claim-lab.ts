@@ -1,3 +1,5 @@
+const EVERY_LAB = "workbook.labs";
+
 /**
  * Makes this tab the only one that works on a lab. The tab that claimed it last wins, and `onLost` tells the other one.
  * No lock is stored, so a crashed tab leaves nothing behind. Returns the function that withdraws the claim.
@@ -11,5 +13,14 @@ export function claimLab(lab: string, onLost: () => void): () => void {
     else if (data < claim) channel.postMessage(claim);
   });
   channel.postMessage(claim);
-  return () => channel.close();
+  const common = new BroadcastChannel(EVERY_LAB);
+  common.addEventListener("message", onLost);
+  return () => [channel, common].forEach((one) => one.close());
+}
+
+/** Every tab loses its claims. */
+export function revokeClaims(): void {
+  const common = new BroadcastChannel(EVERY_LAB);
+  common.postMessage("revoked");
+  common.close();
 }

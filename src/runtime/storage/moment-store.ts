@@ -83,7 +83,8 @@ export function createMomentStore(stores: Stores): MomentStore {
     unsaved.set(lab, text);
     requestPersistence();
     const isStored = await succeeds(database.put(lab, text));
-    if (isStored && unsaved.get(lab) === text) unsaved.delete(lab);
+    // Another tab that deletes the cluster could not reach the copy.
+    if (isStored && unsaved.get(lab) === text) dropCopy(lab);
     return isStored;
   };
   const newestOf = async (lab: string): Promise<Entry | undefined> => {

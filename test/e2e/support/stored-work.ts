@@ -47,6 +47,18 @@ export async function restore(
   }, workbook.stores.moments);
 }
 
+/** The text of a lab's cluster in the database, or "" if it has none. */
+export function storedCluster(page: Page, id: string): Promise<string> {
+  return page.evaluate(async (lab) => {
+    const opening = indexedDB.open("workbook", 1);
+    await new Promise((resolve) => opening.addEventListener("success", resolve));
+    const request = opening.result.transaction("moments").objectStore("moments").get(lab);
+    await new Promise((resolve) => request.addEventListener("success", resolve));
+    opening.result.close();
+    return (request.result as string | undefined) ?? "";
+  }, id);
+}
+
 export async function benchAt(page: Page, address: string): Promise<Locator> {
   await page.goto(address);
   const bench = page.locator("[data-bench]");

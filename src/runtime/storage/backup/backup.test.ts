@@ -150,6 +150,14 @@ test("an import pauses a tab that runs the same work", async () => {
   withdraw();
 });
 
+test("Delete all pauses a tab whose work is not stored yet", async () => {
+  const onLost = vi.fn();
+  const withdraw = claimLab("play/probes", onLost);
+  deleteAllWork();
+  await vi.waitFor(() => expect(onLost).toHaveBeenCalled());
+  withdraw();
+});
+
 test("an import leaves a paper of a newer release in place", async () => {
   await stored();
   const setItem = vi.fn();

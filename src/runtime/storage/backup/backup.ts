@@ -4,7 +4,7 @@ import type { Backup, OtherCopy, WorkCopy } from "./backup-file.ts";
 import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup-merge.ts";
 import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
 import { clearBookmarks } from "../bookmark.ts";
-import { claimLab } from "../claim-lab.ts";
+import { claimLab, revokeClaims } from "../claim-lab.ts";
 import { examStore } from "../work/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../work/incident-attempt.ts";
 import { storeLastFailure } from "../last-failure.ts";
@@ -56,6 +56,8 @@ export async function collectBackup(): Promise<CollectedBackup> {
 }
 
 export function deleteAllWork(): void {
+  // A tab that is still running would store its work again.
+  revokeClaims();
   clearPlace();
   progressStore().clear();
   momentStore().clear();
@@ -66,7 +68,6 @@ export function deleteAllWork(): void {
   examStore.clear();
   incidentStore.clear();
   otherCopyStore.clear();
-  for (const { id } of projectStore.list()) pauseTabs(id);
   projectStore.clear();
 }
 
