@@ -7,9 +7,11 @@ import { Inline } from "../ui/prose.tsx";
 import { useFilter } from "../ui/use-filter.ts";
 import { bookText } from "../text/book.ts";
 import { ChapterLink } from "../features/book/claims/chapter-link.tsx";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
 
 /** The terms of the field, English and Chinese, each with its meaning and its chapter. */
 export default function GlossaryPage(): ReactNode {
+  const isLive = useIsHydrated();
   const [text, setText] = useFilter("text");
   const isEnglish = useDocusaurusContext().i18n.currentLocale === "en";
   const terms = glossary as readonly Term[];
@@ -22,7 +24,13 @@ export default function GlossaryPage(): ReactNode {
         <form className="claim-filter" role="search" onSubmit={(event) => event.preventDefault()}>
           <label>
             {bookText.glossaryFilter()}{" "}
-            <input type="search" value={text} onChange={(event) => setText(event.target.value)} autoComplete="off" />
+            <input
+              type="search"
+              value={text}
+              onChange={(event) => setText(event.target.value)}
+              autoComplete="off"
+              disabled={!isLive}
+            />
           </label>
           <output>{bookText.terms({ count: matches.length })}</output>
         </form>

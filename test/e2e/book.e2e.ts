@@ -168,3 +168,21 @@ test.describe("the pages beside the chapters", () => {
     await expect(page.locator("output")).toContainText("terms");
   });
 });
+
+/** Figures and the search take over what was done before their code ran. The others are Docusaurus's controls, or need no code. */
+const ENABLED_AS_SERVED = ".explore *, .view-figure button, .player *, .demo *, .search *, .clean-btn, [popovertarget]";
+
+test("no page is served with a control that looks ready before it works", async ({ page }) => {
+  await page.goto("/offline.json");
+  const found = await page.evaluate(async (allowed) => {
+    const { urls } = (await (await fetch(location.href)).json()) as { urls: string[] };
+    const controls = new Map<string, string>();
+    for (const url of urls.filter((path) => path.endsWith("/"))) {
+      const served = new DOMParser().parseFromString(await (await fetch(url)).text(), "text/html");
+      for (const control of served.querySelectorAll(`:enabled:is(button, input, select, textarea):not(${allowed})`))
+        controls.set(`${control.localName} in .${control.parentElement?.closest("[class]")?.className}`, url);
+    }
+    return [...controls];
+  }, ENABLED_AS_SERVED);
+  expect(found).toEqual([]);
+});

@@ -209,12 +209,8 @@ test(
     await page.goto("/addressing/");
     const view = page.locator("figure.view-figure .address").first();
     await view.evaluate((element) => element.scrollIntoView({ behavior: "instant" }));
-    // What is typed before the page's script has taken the figure over has no effect.
-    await expect(async () => {
-      await view.getByLabel("Address or CIDR").clear();
-      await view.getByLabel("Address or CIDR").fill("10.1.2.3/8");
-      await expect(view).toContainText("10.0.0.0 – 10.255.255.255", { timeout: 500 });
-    }).toPass();
+    await view.getByLabel("Address or CIDR").fill("10.1.2.3/8");
+    await expect(view).toContainText("10.0.0.0 – 10.255.255.255");
     await view.getByLabel("Address or CIDR").fill("172.20.5.9/12");
     await expect(view).toContainText("172.16.0.0 – 172.31.255.255");
     await view.getByLabel("Another address").fill("172.32.0.1");

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { Mark } from "../../runtime/storage/work/quiz-progress.ts";
 import { quizText } from "./text/quiz.ts";
+import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 
 interface Props {
   readonly marks: readonly (Mark | undefined)[];
@@ -14,6 +15,7 @@ const SIGNS = { right: "✓", corrected: "↻", wrong: "✗" };
 
 /** A segment for each question, which shows how its first attempt went. */
 export function Steps({ marks, current, onChoose, children }: Props): ReactNode {
+  const isLive = useIsHydrated();
   return (
     <div className="quiz-steps">
       {marks.map((mark, index) => {
@@ -27,7 +29,7 @@ export function Steps({ marks, current, onChoose, children }: Props): ReactNode 
             aria-label={label}
             aria-current={index === current ? "step" : undefined}
             data-mark={mark ?? "none"}
-            disabled={onChoose === undefined}
+            disabled={!isLive || onChoose === undefined}
             onClick={() => onChoose?.(index)}
           >
             {mark === undefined ? index + 1 : SIGNS[mark]}

@@ -21,7 +21,7 @@ export function repeatEarlyClicks(place: string): () => void {
 }
 
 function clickOn(target: Element): Click | undefined {
-  const place = target.closest(".explore")?.closest<HTMLElement>("[data-place]")?.dataset["place"];
+  const place = target.closest(".explore, .view-figure .view")?.closest<HTMLElement>("[data-place]")?.dataset["place"];
   // These elements work without code.
   if (place === undefined || replaced.has(place) || target.closest("a, input, label, select, summary"))
     return undefined;

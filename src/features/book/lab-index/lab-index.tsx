@@ -10,6 +10,7 @@ import { useFilter } from "../../../ui/use-filter.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { isFoundBy, LAB_STATES, stateOf } from "./lab-row.tsx";
 import { Subject } from "./subject.tsx";
+import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import "./lab-index.css";
 
 /** The value of a filter that lets everything through. */
@@ -29,6 +30,7 @@ function groups(): readonly { readonly title: string; readonly pages: readonly B
 
 /** The labs by subject, with filters. */
 export function LabIndex(): ReactNode {
+  const isLive = useIsHydrated();
   const { progress } = useProgress();
   const [subject, setSubject] = useFilter("subject");
   const [difficulty, setDifficulty] = useFilter("difficulty");
@@ -56,7 +58,13 @@ export function LabIndex(): ReactNode {
       <form className="claim-filter" role="search" onSubmit={(event) => event.preventDefault()}>
         <label>
           {labIndexText.search()}
-          <input type="search" value={query} autoComplete="off" onChange={(event) => setQuery(event.target.value)} />
+          <input
+            type="search"
+            value={query}
+            autoComplete="off"
+            disabled={!isLive}
+            onChange={(event) => setQuery(event.target.value)}
+          />
         </label>
         <Filter
           label={labIndexText.subject()}
@@ -106,10 +114,11 @@ interface FilterProps {
 }
 
 function Filter({ label, options, value: chosen, onChange }: FilterProps): ReactNode {
+  const isLive = useIsHydrated();
   return (
     <label>
       {label}
-      <select value={chosen} autoComplete="off" onChange={(event) => onChange(event.target.value)}>
+      <select value={chosen} autoComplete="off" disabled={!isLive} onChange={(event) => onChange(event.target.value)}>
         <option value={ANY}>{labIndexText.any()}</option>
         {options.map(([value, text]) => (
           <option key={value} value={value}>

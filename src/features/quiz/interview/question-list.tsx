@@ -38,13 +38,14 @@ export function QuestionList(): ReactNode {
             <input
               type="checkbox"
               checked={selection === filter}
+              disabled={!isHydrated}
               onChange={() => history.replace({ search: selection === filter ? "" : `?${filter}` })}
             />
             {questionsText[`only.${filter}`]()}
           </label>
         ))}
         <label>
-          <input type="checkbox" checked={areAllOpen} onChange={() => setAllOpen(!areAllOpen)} />
+          <input type="checkbox" checked={areAllOpen} disabled={!isHydrated} onChange={() => setAllOpen(!areAllOpen)} />
           {questionsText.showAll()}
         </label>
         <KeepButtons answers={listed.map((question) => answeredOf(question, root))} />

@@ -5,6 +5,7 @@ import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Inline, Prose } from "../../../ui/prose.tsx";
 import { AnswerPoints } from "./answer-points.tsx";
 import { DISPROOFS, type LinkedQuestion } from "./interview-question.ts";
+import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import "./questions.css";
 
 const AnswerFigure = lazy(async () => ({ default: (await import("./answer-figure.tsx")).AnswerFigure }));
@@ -18,6 +19,7 @@ interface Props {
 
 export function WrittenAnswer({ question, isOpen }: Props): ReactNode {
   const { id, answer = "", points, mistake, chapterFigure } = question;
+  const isLive = useIsHydrated();
   const [isRunShown, setRunShown] = useState(false);
   return (
     <div className="asked-answer">
@@ -47,6 +49,7 @@ export function WrittenAnswer({ question, isOpen }: Props): ReactNode {
             type="button"
             className="button-quiet"
             aria-expanded={isRunShown}
+            disabled={!isLive}
             onClick={() => setRunShown(!isRunShown)}
           >
             {isRunShown ? questionsText.hideRun() : questionsText.watchRun()}

@@ -3,10 +3,12 @@ import { detailViewsText } from "../../text/detail-views.ts";
 import { Frame } from "../frame.tsx";
 import type { ViewProps } from "../view-props.ts";
 import { toDottedDecimal, factsOf, maskOf, networkOf, readAddress, type ParsedAddress } from "./facts.ts";
+import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import "./address.css";
 
 /** The bits, mask, range and purpose of an IPv4 address or CIDR block, as the reader types it. */
 export function Address({ options, alt }: ViewProps<null>): ReactNode {
+  const isLive = useIsHydrated();
   const [text, setText] = useState(options["value"] ?? "10.244.1.7/24");
   const [otherText, setOther] = useState(options["contains"] ?? "");
   const parsed = readAddress(text);
@@ -30,6 +32,7 @@ export function Address({ options, alt }: ViewProps<null>): ReactNode {
           {detailViewsText.prefix()}
           <input
             type="range"
+            disabled={!isLive}
             min={0}
             max={32}
             value={prefix ?? 32}
@@ -77,6 +80,7 @@ interface FieldProps {
 }
 
 function Field({ label, value, isInvalid, onType }: FieldProps): ReactNode {
+  const isLive = useIsHydrated();
   return (
     <label>
       {label}
@@ -84,6 +88,7 @@ function Field({ label, value, isInvalid, onType }: FieldProps): ReactNode {
         type="text"
         value={value}
         maxLength={24}
+        disabled={!isLive}
         aria-invalid={isInvalid}
         spellCheck={false}
         autoComplete="off"
