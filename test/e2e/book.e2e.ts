@@ -119,7 +119,7 @@ test.describe("the pages beside the chapters", () => {
       await held;
       await route.continue();
     });
-    await page.goto("/probes/", { waitUntil: "commit" });
+    await page.goto("/audit/", { waitUntil: "commit" });
     const folded = page.locator("details.folded").first();
     await folded.locator("summary").click();
     await expect(folded).toHaveAttribute("open");

@@ -122,14 +122,14 @@ test(
     await bench.getByRole("button", { name: "Fill the window" }).click();
     await expect(bench.locator(".wb-commands .is-done")).toHaveCount(2);
     await waitForPrompt(bench);
-    await expect(screenOf(bench)).toContainText("condition met");
+    await expect(screenOf(bench)).toContainText("statuscode: 404");
     await openMenu(bench);
     await bench.getByRole("button", { name: "Copy a link to this moment" }).click();
     await expect(bench.getByText("Copied.")).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
-    await expect.poll(() => storedCluster(page, "play/probes")).toContain("condition met");
+    await expect.poll(() => storedCluster(page, "play/probes")).toContain("statuscode: 404");
     await page.reload();
-    await expect(screenOf(bench)).toContainText("condition met");
+    await expect(screenOf(bench)).toContainText("statuscode: 404");
     await page.goto("/");
     await page.goto(link);
     await expect(bench.getByText("This cluster came with a link.")).toBeVisible();
