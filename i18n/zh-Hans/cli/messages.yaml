@@ -705,9 +705,9 @@ hardLink:
   linted: yyl177
   text: 是硬链接，提交的作业只能包含独立的文件
 link:
-  source: o54fch
-  linted: zxkb8x
-  text: 是链接，提交的作业只能包含普通文件
+  source: 46fxhn
+  linted: hv3p8k
+  text: 是链接，请改用它所指向内容的副本
 fileTooLarge:
   source: qebdjq
   linted: qrlzy0
@@ -1197,10 +1197,6 @@ invalidLabName:
   source: 81ev8m
   linted: p1k8ve
   text: 实验名称只能包含小写字母、数字和连字符
-linkInLab:
-  source: 83xq5z
-  linted: yom0xn
-  text: 是链接，实验只能包含普通文件和目录
 reservedName:
   source: 4sewzj
   linted: xod016

@@ -2,11 +2,14 @@
 import {
   cpSync,
   existsSync,
+  globSync,
+  linkSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -191,6 +194,25 @@ test.each(["start", "solution", "mistakes"])("%s is refused if it is a link", as
   renameSync(join(home, "labs/pod", name), join(home, "private"));
   symlinkSync(join(home, "private"), join(home, "labs/pod", name));
   expect(await typed("verify --labs labs")).toMatchObject(refusal(`labs/pod/${name}: is a link`));
+});
+
+test("a lab and an assignment still work after a backup has made hard links to their files", async () => {
+  await typed("start custom --labs labs --assignment week-1");
+  await typed("start custom/pod ada --labs labs --solution");
+  const files = globSync(["labs/**", "week-1/*.json", "week-1/.labs/**"], { cwd: home }).map((name) =>
+    join(home, name),
+  );
+  for (const [index, file] of files.entries())
+    if (statSync(file).isFile()) linkSync(file, join(home, `backup-${index}`));
+  for (const line of ["verify --labs labs", "lock week-1/workbook.lock.json --labs labs", GRADE])
+    expect(await typed(line)).toMatchObject({ code: 0, error: expect.not.stringContaining("link") });
+});
+
+test.each(["lab.yaml", "start"])("the refusal of a symbolic link as %s is not about submissions", async (name) => {
+  rmSync(join(home, "labs/pod", name), { recursive: true, force: true });
+  write("elsewhere", "");
+  symlinkSync(join(home, "elsewhere"), join(home, "labs/pod", name));
+  expect(await typed("verify --labs labs")).toMatchObject(refusal(`${name}: is a link; put a copy`));
 });
 
 test("a set-up that computes too many replicas is stopped at its line", async () => {

@@ -23,7 +23,7 @@ import {
 import { parseDocument } from "yaml";
 import { InvalidInput } from "../invalid.ts";
 import { CUSTOM_LABS_MAX } from "../limits.ts";
-import { diskDirectory } from "../submission/file-tree.ts";
+import { linkError, ownDirectory } from "../submission/file-tree.ts";
 import {
   ANSWERS,
   COMMANDS,
@@ -107,10 +107,10 @@ export function refuseLabName(path: string): void {
 }
 
 export function refuseLinks(path: string): void {
-  const link = diskDirectory(path)
+  const link = ownDirectory(path)
     .list()
     .find((entry) => entry.kind === "file" && entry.isLink && PARTS.test(entry.name));
-  if (link !== undefined) throw new InvalidInput(cliText.linkInLab(), { file: link.path });
+  if (link !== undefined) throw linkError(link.path);
 }
 
 function readSource(path: string): LabSource {
@@ -159,7 +159,7 @@ export function errorOf(directory: string, { file, line, column, message }: LabP
 function filesIn(path: string): Readonly<Record<string, string>> {
   const [directory] = subdirectoriesOf(path);
   if (directory !== undefined) throw new InvalidInput(cliText.subdirectory(), { file: join(path, directory) });
-  const { files, unreadable } = readSubmissionDirectory(diskDirectory(path));
+  const { files, unreadable } = readSubmissionDirectory(ownDirectory(path));
   for (const problem of unreadable.values()) throw problem;
   return files;
 }
@@ -167,7 +167,7 @@ function filesIn(path: string): Readonly<Record<string, string>> {
 /** Only a stage may have subdirectories. */
 function treeIn(path: string): FileTexts {
   const wanted = { names: subdirectoriesOf(path), max: ANSWER_FILES_MAX };
-  const { files, unreadable } = readSubmissionDirectory(diskDirectory(path), wanted);
+  const { files, unreadable } = readSubmissionDirectory(ownDirectory(path), wanted);
   for (const problem of unreadable.values()) throw problem;
   return files;
 }
@@ -195,7 +195,7 @@ export function readAnswers(custom: LabDirectory): KnownAnswers {
   const answersIn = (parent: string): readonly KnownAnswer[] => {
     if (!existsSync(parent)) return [];
     if (lab.stage !== undefined) throw new InvalidInput(projectText.answersInCases(), { file: parent });
-    const [loose] = Object.keys(readSubmissionDirectory(diskDirectory(parent)).files);
+    const [loose] = Object.keys(readSubmissionDirectory(ownDirectory(parent)).files);
     if (loose !== undefined) throw new InvalidInput(cliText.looseAnswer(), { file: join(parent, loose) });
     return subdirectoriesOf(parent).map((name) => {
       const directory = join(parent, name);

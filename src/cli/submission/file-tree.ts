@@ -1,5 +1,5 @@
 // Files and directories, whether they are on disk or in a zip file. Nothing is ever unpacked to disk.
-import { type Dirent, lstatSync, readdirSync, readFileSync } from "node:fs";
+import { type Dirent, lstatSync, readdirSync, readFileSync, type Stats } from "node:fs";
 import { basename, join } from "node:path";
 import { isToolFile } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
@@ -55,11 +55,21 @@ export function byName(a: { readonly name: string }, b: { readonly name: string 
   return a.name < b.name ? -1 : 1;
 }
 
+/** A directory that a learner may have handed in. */
 export function diskDirectory(path: string): TreeDirectory {
+  return directoryWith(path, diskFile);
+}
+
+/** A directory that the user has written, such as a teacher's lab. */
+export function ownDirectory(path: string): TreeDirectory {
+  return directoryWith(path, ownFile);
+}
+
+function directoryWith(path: string, fileOf: typeof diskFile): TreeDirectory {
   const entryOf = (entry: Dirent): TreeEntry =>
     entry.isDirectory()
-      ? diskDirectory(join(path, entry.name))
-      : diskFile(join(path, entry.name), entry.isSymbolicLink());
+      ? directoryWith(join(path, entry.name), fileOf)
+      : fileOf(join(path, entry.name), entry.isSymbolicLink());
   const list = (): readonly TreeEntry[] => {
     try {
       return readdirSync(path, { withFileTypes: true }).toSorted(byName).map(entryOf);
@@ -71,19 +81,34 @@ export function diskDirectory(path: string): TreeDirectory {
 }
 
 export function diskFile(path: string, isLink = false): TreeFile {
+  return fileWith(path, isLink, sizeOfPlainFile);
+}
+
+/** It may be a hard link, as backups and package managers make them. */
+export function ownFile(path: string, isLink = false): TreeFile {
+  return fileWith(path, isLink, (file) => statsOfPlainFile(file).size);
+}
+
+function fileWith(path: string, isLink: boolean, sizeOf: (path: string) => number): TreeFile {
   const read = (bytesMax: number): Buffer | InvalidInput => {
-    const size = sizeOfPlainFile(path);
+    const size = sizeOf(path);
     return size > bytesMax ? tooLargeError(path, size, bytesMax) : readOrThrow(path, () => readFileSync(path));
   };
   return { kind: "file", name: basename(path), path, isLink, read };
 }
 
+/** A hard link in a submission could be another learner's answer, or the solution. */
 export function sizeOfPlainFile(path: string): number {
+  const { nlink, size } = statsOfPlainFile(path);
+  if (nlink > 1) throw new InvalidInput(cliText.hardLink(), { file: path });
+  return size;
+}
+
+function statsOfPlainFile(path: string): Stats {
   const stat = readOrThrow(path, () => lstatSync(path));
   if (stat.isSymbolicLink()) throw linkError(path);
   if (!stat.isFile()) throw new InvalidInput(cliText.notPlainFile(), { file: path });
-  if (stat.nlink > 1) throw new InvalidInput(cliText.hardLink(), { file: path });
-  return stat.size;
+  return stat;
 }
 
 export function linkError(path: string): InvalidInput {

@@ -7,7 +7,7 @@ import { InvalidInput } from "../invalid.ts";
 import { FILES_MAX, DIRECTORIES_MAX } from "../limits.ts";
 import { joinList, cliText } from "../text.ts";
 import { isDownloadMarker } from "./download.ts";
-import { contentsOf, diskDirectory, diskFile, type TreeDirectory, type TreeFile } from "./file-tree.ts";
+import { contentsOf, diskDirectory, ownFile, type TreeDirectory, type TreeFile } from "./file-tree.ts";
 import { withoutUtf16Lines } from "./mixed-encoding.ts";
 
 /** The file that names the lab of a submission. */
@@ -93,9 +93,9 @@ function downloadedText(file: TreeFile): string | InvalidInput {
   return isDecoded ? decode(file.path, bytes) : textOfBytes(bytes);
 }
 
-/** One file as text. */
+/** One of the user's own files as text. */
 export function readText(path: string, bytesMax: number = FILE_BYTES_MAX): string {
-  const text = textOrProblem(diskFile(path), bytesMax);
+  const text = textOrProblem(ownFile(path), bytesMax);
   if (typeof text !== "string") throw text;
   return text;
 }
