@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { starterOf } from "@workbook/labs";
 import { writeWhole } from "../output/write-whole.ts";
 import { appendLines, withLines } from "../shell/draft.ts";
-import { COMMANDS } from "../submission/submission-directory.ts";
+import { COMMANDS, nameOnDisk } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import type { Addition } from "../threads/level/level-cluster.ts";
 import type { Course, CourseLevel, Work } from "./course.ts";
@@ -104,7 +104,7 @@ export function saveDraft(
   const files = draft.startsOver ? withDraft(onDisk, draft).submission.files : validEdits(onDisk, draft);
   const undo = validUndo(onDisk, draft);
   if (undo !== undefined) keepCommands(course, level, undo.keptCommands);
-  if (draft.newCommands.length > 0) appendLines(join(level.path, COMMANDS), draft.newCommands);
+  if (draft.newCommands.length > 0) appendLines(join(level.path, nameOnDisk(level.path, COMMANDS)), draft.newCommands);
   for (const { path, isEditable } of level.lab.files) {
     const text = files[path];
     if (isEditable && text !== undefined) writeWhole(join(level.path, path), text);
@@ -115,10 +115,11 @@ export function saveDraft(
 /** The files of the answer in this directory that saving the draft would change. */
 export function changesOf(draft: ShellDraft, onDisk: Work, directory: string): Changes {
   const keepsScript = !draft.startsOver && validUndo(onDisk, draft) === undefined;
+  const name = nameOnDisk(directory, COMMANDS);
   const script = keepsScript
-    ? withLines(join(directory, COMMANDS), draft.newCommands)
+    ? withLines(join(directory, name), draft.newCommands)
     : `${withDraft(onDisk, draft).submission.commands.join("\n")}\n`;
-  return { [COMMANDS]: script, ...validEdits(onDisk, draft) };
+  return { [name]: script, ...validEdits(onDisk, draft) };
 }
 
 /** The draft's edits, without those of a file that has since changed on disk. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Submission } from "@workbook/labs";
 import { type CommandSummary, isLook as isReadOnly } from "../../runtime/protocol/command-summary.ts";
 import { type ScriptCommand, splitScript } from "../submission/split-script.ts";
-import { COMMANDS, readText } from "../submission/submission-directory.ts";
+import { COMMANDS, nameOnDisk, readText } from "../submission/submission-directory.ts";
 import type { Course, CourseLevel, Work } from "./course.ts";
 import { replaceFiles } from "./reset.ts";
 
@@ -24,7 +24,8 @@ function hadNoEffect(command: CommandSummary): boolean {
 
 /** Rewrites the level's script so that it has only these commands. Its comments stay. */
 export function keepCommands(course: Course, level: CourseLevel, kept: readonly string[]): void {
-  const file = join(level.path, COMMANDS);
+  const name = nameOnDisk(level.path, COMMANDS);
+  const file = join(level.path, name);
   const text = readText(file);
   const writtenBy = "person";
   const dropped = findDropped([...splitScript({ file, text }, writtenBy)], kept);
@@ -32,7 +33,7 @@ export function keepCommands(course: Course, level: CourseLevel, kept: readonly 
   // Such a script has no comments to lose, so it is written afresh.
   const newText =
     dropped === undefined ? kept.map((command) => `${command}\n`).join("") : withoutLinesOf(dropped, text);
-  replaceFiles(course, level, { [COMMANDS]: newText });
+  replaceFiles(course, level, { [name]: newText });
 }
 
 /** The script's commands that are not kept. Undefined if it does not have all the kept ones, in their order. */

@@ -8,7 +8,7 @@ import { homeFilesOf } from "../../runtime/console/files.ts";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { type Changes, replaceFilesIn } from "../play/hidden-directory.ts";
 import { markedEncoding } from "../../runtime/own-files/decode.ts";
-import { readText } from "../submission/submission-directory.ts";
+import { nameOnDisk, readText } from "../submission/submission-directory.ts";
 
 export interface Draft {
   /** The directory of the answer. */
@@ -34,7 +34,8 @@ export class ScriptDraft implements Draft {
   }
 
   append(script: string, lines: readonly string[]): void {
-    this.lines.set(script, [...(this.lines.get(script) ?? []), ...lines]);
+    const name = nameOnDisk(this.directory, script);
+    this.lines.set(name, [...(this.lines.get(name) ?? []), ...lines]);
   }
 
   changes(): Changes {

@@ -1,5 +1,5 @@
 // One rule for all graded work: a terminal asks, a pipe needs --save, and a closed terminal loses nothing.
-import { cpSync, existsSync, globSync, readFileSync, statSync } from "node:fs";
+import { cpSync, existsSync, globSync, readFileSync, renameSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
@@ -70,6 +70,14 @@ test.each(KINDS)("after `%s`, a pipe saves only with --save, and says so", async
   expect(all()).toEqual(before);
   expect((await pipe(home, lines, "shell work --save")).error).not.toContain("not saved");
   expect(answer().split(MINE)).toHaveLength(2);
+});
+
+test.each(KINDS.slice(0, 3))("after `%s`, a script that an editor has renamed is continued", async (...kind) => {
+  const { home, lines, answer } = await begin(kind);
+  const script = join(home, "work", kind[2]);
+  renameSync(script, `${script}.txt`);
+  await pipe(home, lines, "shell work --save");
+  expect([answer(), readFileSync(`${script}.txt`, "utf8")]).toEqual(["", expect.stringContaining(MINE)]);
 });
 
 test.each([KINDS[0], KINDS[2], KINDS[3]])("after `%s`, a closed terminal loses nothing", async (...kind) => {

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { textOfBytes } from "@workbook/engine";
 import { FILE_BYTES_MAX } from "@workbook/labs";
@@ -164,6 +165,15 @@ export function fileIn({ path, files, unreadable }: SubmissionDirectory, name: s
   if (problem !== undefined) throw problem;
   const text = files[only];
   return text === undefined ? undefined : { file: `${path}/${only}`, text };
+}
+
+/** The name under which `fileIn` finds a file in this directory. A second file with the exact name would hide that one from the grade. */
+export function nameOnDisk(directory: string, name: string): string {
+  if (existsSync(join(directory, name)) || !existsSync(directory)) return name;
+  const variant = contentsOf(diskDirectory(directory)).find(
+    (one) => one.kind === "file" && isVariantOf(one.name, name),
+  );
+  return variant?.name ?? name;
 }
 
 /** Files with a similar name and other content beside the file of exactly this name, such as `app.yml` beside `app.yaml`. */
