@@ -13,7 +13,7 @@ import { resultText } from "./request-graph.tsx";
 type Timeline = Postmortem["timeline"];
 
 /** Returns to the moment before one of the learner's commands, which are counted from 0. */
-export type Rewind = (index: number, line: string) => void;
+export type Rewind = (index: number, command: { readonly at: number; readonly line: string }) => void;
 
 interface Props {
   readonly timeline: Timeline;
@@ -58,7 +58,7 @@ export function History({ timeline: whole, time, onRewind }: Props): ReactNode {
                 type="button"
                 className="button-text"
                 aria-label={incidentsText.rewindTo({ line: entry.line })}
-                onClick={() => onRewind(commands.indexOf(entry), entry.line)}
+                onClick={() => onRewind(commands.indexOf(entry), entry)}
               >
                 {incidentsText.rewind()}
               </button>

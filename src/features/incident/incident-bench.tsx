@@ -4,6 +4,8 @@ import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { updateProgress } from "../../ui/use-progress.ts";
 import { type IncidentAttempt, incidentStore, withCauses } from "../../runtime/storage/work/incident-attempt.ts";
+import type { Rewind } from "./history.tsx";
+import { rewindBefore } from "./rewind.ts";
 import { runWhileUsed } from "./run-while-used.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { incidentReportText } from "./text/incident-report.ts";
@@ -58,13 +60,12 @@ export function IncidentBench(props: Props): ReactNode {
     managed.forget();
     startRound("");
   };
-  const rewind = (index: number, line: string): void => {
-    const at = session.state().frame?.customers?.commandsAt[index];
-    if (at === undefined) return;
+  const rewind: Rewind = (index, { at, line }) => {
     confirmThen(incidentsText.rewindSure(), incidentsText.rewind(), () => {
       if (index === 0) return startOver();
-      session.seek(at - 1, { discardsLater: true });
-      startRound(incidentsText.rewound({ time: stopwatch(at), line: line.split("\n")[0] }));
+      const note = incidentsText.rewound({ time: stopwatch(at), line: line.split("\n")[0] });
+      rewindBefore(session, index, note);
+      startRound(note);
     });
   };
   return (

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { startLocal } from "../../worker/local.ts";
+import { rewindBefore } from "./rewind.ts";
 import { verdictStateOf } from "./verdict-state.ts";
 
 test("a verdict outlasts a look, is outdated by a change, and goes with a rewind", async () => {
@@ -18,6 +19,6 @@ test("a verdict outlasts a look, is outdated by a change, and goes with a rewind
   expect(state()).toBe("current");
   enter("kubectl create configmap later");
   expect(state()).toBe("outdated");
-  session.seek(500, { discardsLater: true });
+  rewindBefore(session, 1, "");
   expect(state()).toBe("discarded");
 });
