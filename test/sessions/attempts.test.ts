@@ -162,11 +162,12 @@ test("a sitting stores its work, returns to its host and its editor, and counts 
   expect(start.mock.calls[0][0].work).toEqual([null, { moment, commands: ["ls"], editing }]);
   expect(two.command.mock.calls).toEqual([["ssh host2"]]);
   two.post({});
-  expect(second.isReady()).toBe(false);
+  // Finishing now would discard the editor's text too.
+  expect([second.isReady(), second.hasDraft()]).toEqual([false, true]);
   two.post({ ended: 1, task: 2, typed: ["ls"], editing });
   expect([second.isReady(), second.drafts.current().text]).toEqual([true, "unsaved"]);
   two.post({ editing: undefined, ended: 2, typed: ["ls", "pwd"] });
-  expect(second.drafts.current()).toBeUndefined();
+  expect([second.drafts.current(), second.hasDraft()]).toEqual([undefined, false]);
   await second.finish();
   await vi.advanceTimersByTimeAsync(10_000);
   second.stop();

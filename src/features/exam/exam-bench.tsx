@@ -25,8 +25,8 @@ interface Props {
 }
 
 /** An attempt over the whole window: the tasks, one terminal and the clock. */
-export function ExamBench({ sheet, attempt }: Props): ReactNode {
-  const [sitting, restart] = useSitting(sheet);
+export function ExamBench({ sheet, attempt, isOpenedHere }: Props & { readonly isOpenedHere: boolean }): ReactNode {
+  const [sitting, restart] = useSitting(sheet, isOpenedHere);
   return (
     <FullWindow id={sheet.id}>
       {typeof sitting === "object" ? (
@@ -65,7 +65,7 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
     const flagged = attempt.tasks.filter(({ isFlagged }) => isFlagged).length;
     const questions = [
       ...(isOver ? [] : [paperText.finishSure({ untouched, flagged })]),
-      ...(sitting.drafts.current() === undefined ? [] : [paperText.editorOpen()]),
+      ...(sitting.hasDraft() ? [paperText.editorOpen()] : []),
     ];
     if (questions.length === 0) void sitting.finish();
     else confirmThen(questions.join("\n\n"), paperText.finishNow(), () => void sitting.finish());

@@ -21,6 +21,8 @@ export interface Sitting {
   /** Whether the terminal is back where the learner left it. It changes only with a frame. */
   readonly isReady: () => boolean;
   readonly drafts: Drafts;
+  /** Whether an editor is open, or is about to be opened again. */
+  readonly hasDraft: () => boolean;
   /** Stores the time, the terminal's text and the draft. */
   readonly save: () => void;
   readonly finish: () => Promise<void>;
@@ -63,6 +65,7 @@ export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: type
     session: { ...session, command: saver.enter },
     transcript,
     drafts,
+    hasDraft: () => (last === undefined ? stored.draft !== null : drafts.current() !== undefined),
     save: saver.save,
     isReady: () => last !== undefined,
     finish: () => saver.saveWork().then(() => changeUnfinished(sheet.id, finishAttempt)),

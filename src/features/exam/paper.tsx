@@ -1,13 +1,13 @@
 import Link from "@docusaurus/Link";
 import type { PaperSheet } from "@workbook/labs";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { exportProgress } from "../../ui/export-progress.ts";
 import { DrawStatus, Failure } from "../../workbench/practice/draw-status.tsx";
 import { LeftOut } from "./choice/left-out.tsx";
 import { useStored } from "../../workbench/practice/use-attempts.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { ifReadable } from "../../runtime/storage/attempt-store.ts";
-import { examStore, newAttempt, withoutClock } from "../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore, newAttempt, withoutClock } from "../../runtime/storage/work/exam-attempt.ts";
 import { examText } from "./text/exam.ts";
 import { noticesText } from "../../text/notices.ts";
 import { paperText } from "./text/paper.ts";
@@ -25,6 +25,14 @@ export function Paper({ id }: { readonly id: string }): ReactNode {
   const { reply } = useReply("openSheet", id);
   const stored = useStored(examStore, id);
   const attempt = ifReadable(stored);
+  const isRunning = attempt?.isFinished === false;
+  // An attempt that another tab starts or imports must not run its clock in this one.
+  const [isOpenedHere, setOpenedHere] = useState(isRunning);
+  if (isOpenedHere && !isRunning) setOpenedHere(false);
+  const start = (started: ExamAttempt): void => {
+    examStore.put(started);
+    setOpenedHere(true);
+  };
   if (reply?.kind === "failed") {
     return (
       <Page title={examText.title()}>
@@ -34,12 +42,12 @@ export function Paper({ id }: { readonly id: string }): ReactNode {
   }
   if (reply?.kind !== "sheet") return <DrawStatus state="busy" />;
   const { sheet } = reply;
-  if (attempt?.isFinished === false) return <ExamBench sheet={sheet} attempt={attempt} />;
+  if (isRunning) return <ExamBench sheet={sheet} attempt={attempt} isOpenedHere={isOpenedHere} />;
   return (
     <Page key={attempt?.id} title={sheet.title}>
       {stored !== undefined && "damaged" in stored ? <DamagedWork text={stored.damaged} /> : null}
       {examStore.isUnsaved(id) ? <UnsavedResult /> : null}
-      {attempt === undefined ? <Cover sheet={sheet} /> : <Result attempt={attempt} />}
+      {attempt === undefined ? <Cover sheet={sheet} onStart={start} /> : <Result attempt={attempt} />}
     </Page>
   );
 }
@@ -59,7 +67,12 @@ function Page({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-function Cover({ sheet }: { readonly sheet: PaperSheet }): ReactNode {
+interface CoverProps {
+  readonly sheet: PaperSheet;
+  readonly onStart: (attempt: ExamAttempt) => void;
+}
+
+function Cover({ sheet, onStart }: CoverProps): ReactNode {
   const { tasks, minutes, passPercent, leftOut } = sheet;
   const facts = { count: tasks.length, minutes, passPercent };
   const attempt = newAttempt(sheet, `${paperText.welcome()}\n`);
@@ -75,10 +88,10 @@ function Cover({ sheet }: { readonly sheet: PaperSheet }): ReactNode {
         ))}
       </ul>
       <p className="progress-buttons">
-        <button type="button" className="button-main" onClick={() => examStore.put(attempt)}>
+        <button type="button" className="button-main" onClick={() => onStart(attempt)}>
           {paperText.start()}
         </button>
-        <button type="button" className="button-quiet" onClick={() => examStore.put(withoutClock(attempt))}>
+        <button type="button" className="button-quiet" onClick={() => onStart(withoutClock(attempt))}>
           {paperText.startUntimed()}
         </button>
       </p>

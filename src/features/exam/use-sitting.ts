@@ -6,13 +6,16 @@ import { examStore } from "../../runtime/storage/work/exam-attempt.ts";
 import { type Sitting, startSitting } from "./exam-sitting.ts";
 import { startRemote } from "../../runtime/client/remote.ts";
 
-/** The running attempt, unless another tab has taken it over, and a way to start it again from what is stored. */
-export function useSitting(sheet: PaperSheet): readonly [Sitting | "elsewhere" | undefined, () => void] {
-  const [sitting, setSitting] = useState<Sitting | "elsewhere">();
-  const [restartCount, setRestartCount] = useState(0);
+/** The running attempt, unless another tab has it, and a way to start it again from what is stored. */
+export function useSitting(
+  sheet: PaperSheet,
+  isOpenedHere: boolean,
+): readonly [Sitting | "elsewhere" | undefined, () => void] {
+  const [sitting, setSitting] = useState<Sitting | "elsewhere" | undefined>(isOpenedHere ? undefined : "elsewhere");
+  const [startCount, setStartCount] = useState(isOpenedHere ? 1 : 0);
   useEffect(() => {
     const stored = ifReadable(examStore.find(sheet.id));
-    if (stored === undefined) return undefined;
+    if (stored === undefined || startCount === 0) return undefined;
     const started = startSitting(sheet, stored, startRemote);
     // The sitting is an external system that this effect starts.
     // oxlint-disable-next-line react/set-state-in-effect
@@ -28,6 +31,6 @@ export function useSitting(sheet: PaperSheet): readonly [Sitting | "elsewhere" |
       started.save();
       started.stop();
     };
-  }, [sheet, restartCount]);
-  return [sitting, () => setRestartCount(restartCount + 1)];
+  }, [sheet, startCount]);
+  return [sitting, () => setStartCount(startCount + 1)];
 }
