@@ -86,6 +86,19 @@ test("a dropped directory leads to a failure, its replay, the patch and a pass",
   await expect(cell("passed")).toBeVisible();
 });
 
+test("the field for a chart's release shows the name in use after the chart is dropped again", async ({ page }) => {
+  await page.goto("/drill/");
+  await expect(page.locator(".drill-source")).toBeVisible();
+  const { "demo.mp4": _, ...chart } = CHART;
+  const field = page.getByPlaceholder("release-name");
+  await dropDirectory(page, chart);
+  await field.fill("live");
+  await field.press("Enter");
+  await expect(field).toHaveValue("live");
+  await dropDirectory(page, chart);
+  await expect(field).toHaveValue("");
+});
+
 test("the top bar leads to the page, which shows test runs, accepted failures and withheld patches", async ({
   page,
 }) => {

@@ -27,6 +27,7 @@ interface Work {
   readonly assumptions: Assumptions;
   readonly steps: readonly Step[];
   readonly chosen: DrillCell | undefined;
+  readonly draft?: string | undefined;
 }
 
 /** Outlasts a visit to a chapter, but not a reload. */
@@ -38,10 +39,11 @@ export function Drill(): ReactNode {
   const [assumptions, setAssumptions] = useState(kept.assumptions);
   const [steps, setSteps] = useState(kept.steps);
   const [chosen, setChosen] = useState(kept.chosen);
+  const [draft, setDraft] = useState(kept.draft);
   useEffect(() => {
-    kept = { application, assumptions, steps, chosen };
-  }, [application, assumptions, steps, chosen]);
-  useQuestionBeforeUnload(steps.length > 0);
+    kept = { application, assumptions, steps, chosen, draft };
+  }, [application, assumptions, steps, chosen, draft]);
+  useQuestionBeforeUnload(steps.length > 0 || draft !== undefined);
   const detail = useRef<HTMLElement>(null);
   const [replayer] = useState(createReplayer);
   useEffect(() => {
@@ -93,7 +95,7 @@ export function Drill(): ReactNode {
   };
   return (
     <div className="drill">
-      <SourceBar application={application} onOpen={open} />
+      <SourceBar application={application} onOpen={open} draft={draft} onDraft={setDraft} />
       <div className="drill-summary">
         <Overview
           application={application}
@@ -132,13 +134,13 @@ export function Drill(): ReactNode {
   );
 }
 
-/** Nothing is stored, so the browser asks before a reload discards the patches. */
-function useQuestionBeforeUnload(hasPatches: boolean): void {
+/** Nothing is stored, so the browser asks before a reload discards the patches or a draft. */
+function useQuestionBeforeUnload(hasWork: boolean): void {
   useEffect(() => {
     const ask = (event: Event): void => event.preventDefault();
-    if (hasPatches) addEventListener("beforeunload", ask);
+    if (hasWork) addEventListener("beforeunload", ask);
     return () => removeEventListener("beforeunload", ask);
-  }, [hasPatches]);
+  }, [hasWork]);
 }
 
 /** The failure that the latest patch was applied for, unless the assumptions have changed since. */

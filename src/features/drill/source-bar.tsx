@@ -15,12 +15,16 @@ interface Props {
 
 const PASTED = "pasted.yaml";
 
+interface SourceProps extends Props {
+  /** What was typed into the editor stays there until the drills have run with it. */
+  readonly draft: string | undefined;
+  readonly onDraft: (text: string | undefined) => void;
+}
+
 /** The ways to bring files in. The whole window takes what is dropped or pasted. */
-export function SourceBar({ application, onOpen }: Props): ReactNode {
+export function SourceBar({ application, onOpen, draft, onDraft }: SourceProps): ReactNode {
   const [notice, setNotice] = useState<{ readonly text: string; readonly isRefusal?: true }>();
   const [isPasting, setPasting] = useState(false);
-  // What was typed into the editor stays there until the drills have run with it.
-  const [draft, setDraft] = useState<string>();
   const pasteButton = useRef<HTMLButtonElement>(null);
   const read = async (sources: readonly Source[]): Promise<void> => {
     setNotice({ text: drillText.reading() });
@@ -29,7 +33,7 @@ export function SourceBar({ application, onOpen }: Props): ReactNode {
     setNotice(undefined);
     setPasting(false);
     const isOpened = await onOpen(withFiles(application, result.files, result.skipped, result.unread));
-    if (isOpened && PASTED in result.files) setDraft(undefined);
+    if (isOpened && PASTED in result.files) onDraft(undefined);
   };
   const receive = (sources: readonly Source[]): void => void read(sources);
   const isOver = useWindowTransfers(receive);
@@ -60,7 +64,7 @@ export function SourceBar({ application, onOpen }: Props): ReactNode {
           {notice.text}
         </p>
       )}
-      {isPasting ? <Editor files={application.files} draft={draft} onEdit={setDraft} onClose={closeEditor} /> : null}
+      {isPasting ? <Editor files={application.files} draft={draft} onEdit={onDraft} onClose={closeEditor} /> : null}
       <Choices application={application} onOpen={onOpen} onAdd={receive} />
     </section>
   );
@@ -190,33 +194,35 @@ function Choices({
           </ChooseFiles>
         </fieldset>
       ) : null}
-      {hasChart ? (
-        <Release key={`${scope} ${chartsIn(application.files).join()}`} application={application} onOpen={onOpen} />
-      ) : null}
+      {hasChart ? <Release application={application} onOpen={onOpen} /> : null}
     </>
   );
 }
 
 /** The name takes effect when the reader leaves the field, because it starts the drills again. */
 function Release({ application, onOpen }: Props): ReactNode {
-  const commit = async (field: HTMLInputElement): Promise<void> => {
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (input.current !== null) input.current.value = application.release ?? "";
+  }, [application.release]);
+  const commit = (field: HTMLInputElement): void => {
     const release = field.value.trim() || undefined;
     if (release === application.release) return;
     // The field shows the name in use, also while a question takes the focus from it.
     field.value = application.release ?? "";
-    if (await onOpen({ ...application, release })) field.value = release ?? "";
+    void onOpen({ ...application, release });
   };
   return (
     <label className="drill-wide drill-scope">
       {drillText.release()}
       <input
+        ref={input}
         type="text"
-        defaultValue={application.release}
         placeholder="release-name"
         spellCheck={false}
         autoCapitalize="off"
-        onBlur={({ currentTarget }) => void commit(currentTarget)}
-        onKeyDown={({ key, currentTarget }) => key === "Enter" && void commit(currentTarget)}
+        onBlur={({ currentTarget }) => commit(currentTarget)}
+        onKeyDown={({ key, currentTarget }) => key === "Enter" && commit(currentTarget)}
       />
     </label>
   );
