@@ -2,7 +2,7 @@ import Head from "@docusaurus/Head";
 import { useLocation } from "@docusaurus/router";
 import index from "@generated/workbook/default/labs.json";
 import LayoutProvider from "@theme/Layout/Provider";
-import { lazy, type ReactNode, Suspense, useState } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
 import { Lab } from "../features/lab/lab.tsx";
 import { Series } from "../features/lab/series.tsx";
 import type { CourseExercises, ListedLab } from "../ui/contents/book.ts";
@@ -49,8 +49,7 @@ export default function EmbedPage(): ReactNode {
 }
 
 function Embedded(): ReactNode {
-  // Read once, because closing the workbench takes the lab out of the address.
-  const [id] = useState(() => new URLSearchParams(location.search).get("lab") ?? FREE_CLUSTER);
+  const id = useEmbeddedId();
   // A frame with an opaque origin cannot start the worker that runs the cluster.
   if (window.origin === "null") return <Warning>{playgroundText.sandboxed()}</Warning>;
   if (isFreeCluster(id)) return <FreePlayground />;
@@ -63,6 +62,17 @@ function Embedded(): ReactNode {
       </Suspense>
     </LoadBoundary>
   );
+}
+
+/** Closing the workbench takes the lab out of the address, so the history's entry keeps it for a reload and for Back. */
+function useEmbeddedId(): string {
+  const entry = useLocation();
+  const [id] = useState(() => {
+    const kept = (history.state as { readonly embedded?: string } | null)?.embedded;
+    return new URLSearchParams(entry.search).get("lab") ?? kept ?? FREE_CLUSTER;
+  });
+  useEffect(() => history.replaceState({ ...history.state, embedded: id }, ""), [entry, id]);
+  return id;
 }
 
 function CustomLab({ id }: { readonly id: string }): ReactNode {

@@ -153,12 +153,39 @@ test("Reset file asks before it discards an edit", async ({ page }) => {
   await expect(editor).toHaveValue(starter);
 });
 
+test("an exam that two tabs show begins in the one in which it is started", async ({ page, context }) => {
+  await page.goto("/exam/");
+  await press(page, "New short exam");
+  await expect(page.locator(".paper-cover")).toBeVisible();
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await press(other, "Start the clock");
+  await expect(page.getByText("This paper is open in another tab")).toBeVisible();
+  await expect(other.getByRole("timer")).toBeVisible();
+  await press(page, "Continue in this tab");
+  await expect(other.getByText("This paper is open in another tab")).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole("timer")).toBeVisible();
+});
+
+test("an embedded lab that was closed is still there after a reload", async ({ page }) => {
+  const id = "first-steps/run-a-pod";
+  await page.goto(`/embed/?lab=${id}`);
+  await (await waitForLab(page, id)).locator(".studio-back").click();
+  await expect(page).toHaveURL(/embed\/$/);
+  await page.reload();
+  await expect(page.locator(`[data-lab="${id}"]`)).toBeVisible();
+});
+
 test("the drill keeps a draft, and asks before other files discard its patches", async ({ page }) => {
   await page.goto("/drill/");
   await press(page, "Apply the patch");
   await press(page, "Paste YAML");
   await page.getByLabel("Manifests as YAML").fill("kind: Draft\n");
   await press(page, "Close");
+  await page.locator(".navbar__brand").click();
+  await expect(page.locator(".drill")).toHaveCount(0);
+  await page.goBack();
   await press(page, "Paste YAML");
   await expect.soft(page.getByLabel("Manifests as YAML")).toHaveValue("kind: Draft\n");
   await press(page, "Run the drills");
