@@ -35,7 +35,7 @@ export function clusterSession({ state, subscribe, listen }: Store, { send, ask 
     addFiles: (files, { isSaved }) => send({ kind: "add-files", files, isSaved }),
     setPace: (pace) => send({ kind: "pace", pace }),
     skip: (how) => send({ kind: "skip", how }),
-    seek: (at, how) => send({ kind: "seek", at, ...how }),
+    seek: (at) => send({ kind: "seek", at }),
     restoreReplaced: () => send({ kind: "restore-replaced" }),
     forgetReplaced: () => send({ kind: "forget-replaced" }),
     catchUp: (at) => send({ kind: "catch-up", at }),

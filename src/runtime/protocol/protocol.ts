@@ -100,7 +100,7 @@ export type ClusterInput =
   | { readonly kind: "act"; readonly fault: Fault }
   | { readonly kind: "restore-replaced" }
   | { readonly kind: "forget-replaced" }
-  | { readonly kind: "seek"; readonly at: number; readonly discardsLater?: boolean }
+  | { readonly kind: "seek"; readonly at: number }
   | { readonly kind: "catch-up"; readonly at: number }
   | { readonly kind: "demonstrate"; readonly how: DemonstrationCommand }
   | { readonly kind: "reset" };

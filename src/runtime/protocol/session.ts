@@ -44,8 +44,8 @@ export interface Session {
   act(fault: Fault): void;
   /** Advances by one second, to the next moment with any activity, or to the next log line. */
   skip(how: Skip): void;
-  /** Shows an earlier moment. Later history is kept until the learner changes the cluster there, unless `discardsLater` is set. */
-  seek(at: number, how?: { readonly discardsLater: boolean }): void;
+  /** Shows an earlier moment. Later history is kept until the learner changes the cluster there. */
+  seek(at: number): void;
   /** Swaps the history for the one that the frame calls `replaced`. */
   restoreReplaced(): void;
   forgetReplaced(): void;

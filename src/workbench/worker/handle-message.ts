@@ -81,7 +81,6 @@ export function handleMessage(state: LabState, message: ClusterInput): LabState 
     case "seek":
       // Shows an earlier moment. The page counts time from `origin`, at which the lab's set-up ended.
       seek(state, state.origin + message.at);
-      if (message.discardsLater === true) fork(state);
       return state;
     case "restore-replaced":
       restoreReplaced(state);
