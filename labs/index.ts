@@ -73,7 +73,7 @@ export {
   advanceCached,
   moved, // The world after the steps of a `Move`.
 } from "./grading/timeline.ts";
-export { stage, type Staged, stageStarter, starterOf } from "./grading/stage.ts";
+export { isGradedInWholeCluster, stage, type Staged, stageStarter, starterOf } from "./grading/stage.ts";
 export { isComplete } from "./grading/complete-line.ts";
 export { answerAmong, FILE_BYTES_MAX, type FileSource, selectAnswer } from "./grading/answer-files.ts";
 

@@ -72,9 +72,8 @@ export interface Prepared {
 }
 
 /** Boots the cluster, and observes the true answers to the lab's questions. */
-export function prepare(lab: Lab, seed: number = lab.seed): Prepared {
+export function prepare(lab: Lab, seed: number = lab.seed, start: World = startOf(lab, seed)): Prepared {
   lab.prepare?.();
-  const start = startOf(lab, seed);
   return { start, truth: truthOf(lab, start) };
 }
 

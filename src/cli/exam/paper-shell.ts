@@ -1,5 +1,6 @@
 import type { World } from "@workbook/engine";
-import { BASE_PROMPT, baseHelp, type Paper, type PaperSheet, route, sheetOf, stageStarter } from "@workbook/labs";
+import { BASE_PROMPT, baseHelp, type Paper, type PaperSheet, route, sheetOf } from "@workbook/labs";
+import { learnersStartOf } from "../input/lab-start.ts";
 import { taskList, type TaskSheet } from "@workbook/labs";
 import { type ClusterQuestions, questionsAbout } from "../shell/cluster-questions.ts";
 import type { ScriptDraft } from "../shell/draft.ts";
@@ -85,7 +86,7 @@ export class PaperShell implements Shell {
     const options = { ...this.options, append: (lines: readonly string[]) => this.append(task, lines) };
     const shell =
       this.shells.get(number) ??
-      new RecordedShell(stageStarter(lab).world, scriptIn(this.folder, number).commands, options);
+      new RecordedShell(learnersStartOf(lab), scriptIn(this.folder, number).commands, options);
     this.shells.set(number, shell);
     this.login = { task, shell, since: performance.now() };
   }

@@ -27,6 +27,7 @@ import {
 } from "@workbook/labs";
 import { performDrillTask } from "../drill/drill-task.ts";
 import { generatedLabIn } from "../input/generated-labs.ts";
+import { gradedStartOf } from "../input/lab-start.ts";
 import { startCpuClock } from "./cpu-clock.ts";
 import {
   brokenBy,
@@ -119,7 +120,7 @@ let latestPrepared: { readonly lab: Lab; readonly seed: number; readonly prepare
 
 function preparedFor(lab: Lab, seed: number): Prepared {
   if (latestPrepared?.lab !== lab || latestPrepared.seed !== seed)
-    latestPrepared = { lab, seed, prepared: prepare(lab, seed) };
+    latestPrepared = { lab, seed, prepared: prepare(lab, seed, gradedStartOf(lab, seed)) };
   return latestPrepared.prepared;
 }
 

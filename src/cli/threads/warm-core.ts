@@ -4,30 +4,24 @@ import { existsSync, readFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { join } from "node:path";
 import { Script } from "node:vm";
-import { writeAtomically } from "../../disk/files.mjs";
+import { findRunCache, storeInCache } from "../run-cache.ts";
 
 /** Loads the core for later imports. Returns a function that stores its bytecode, unless that is cached already or cannot be. */
 export function loadWarmCore(): (() => void) | undefined {
-  const directory = Module.getCompileCacheDir();
-  if (directory === undefined || import.meta.url.endsWith(".ts")) return undefined;
+  const cache = findRunCache();
+  if (cache === undefined) return undefined;
   const load = createRequire(import.meta.url);
   // The name has a hash of the content, and V8 rejects the bytecode of another version.
-  const { core: name } = load(join(import.meta.dirname, "parts.json")) as { readonly core: string };
+  const name = cache.parts.core;
   const filename = join(import.meta.dirname, name);
-  const cacheFile = join(directory, `workbook-${name}.bin`);
+  const cacheFile = join(cache.directory, `workbook-${name}.bin`);
   const cachedData = existsSync(cacheFile) ? readFileSync(cacheFile) : undefined;
   const script = new Script(Module.wrap(readFileSync(filename, "utf8")), { filename, cachedData });
   const core = Object.assign(new Module(filename), { loaded: true });
   load.cache[filename] = core;
   const run = script.runInThisContext() as (...scope: readonly unknown[]) => void;
   run(core.exports, load, core, filename, import.meta.dirname);
-  return script.cachedDataRejected === false ? undefined : () => store(cacheFile, script.createCachedData());
-}
-
-function store(file: string, bytecode: Uint8Array): void {
-  try {
-    writeAtomically(file, bytecode);
-  } catch {
-    // On a full or read-only disk, the next start is only slower.
-  }
+  return script.cachedDataRejected === false
+    ? undefined
+    : () => storeInCache(cacheFile, () => script.createCachedData());
 }

@@ -1,7 +1,8 @@
 // What a child process does for a lab that is played in a terminal. It is the terminal's counterpart of the page's
 // worker, and evaluates with the same function. `protocol.ts` says what each call is for.
 import { promptOf, type World } from "@workbook/engine";
-import { isFinished, type Lab, reportOf, stage, stageStarter, step } from "@workbook/labs";
+import { isFinished, type Lab, reportOf, stage, step } from "@workbook/labs";
+import { learnersStartOf } from "../../input/lab-start.ts";
 import { drawCheck } from "../../../pictures/worker/lab-picture/serve.ts";
 import type { EvaluationProgress } from "../../../runtime/protocol/evaluation.ts";
 import { beginCheck, prepareLab, provideLab } from "../../../runtime/simulation/labs/labs.ts";
@@ -89,8 +90,7 @@ function setUpFor({ name, args }: LevelTask, lab: Lab): void {
 }
 
 function startOfCopy(lab: Lab, seed = lab.seed): World {
-  if (copyStart?.lab !== lab || copyStart.seed !== seed)
-    copyStart = { lab, seed, world: stageStarter(lab, seed).world };
+  if (copyStart?.lab !== lab || copyStart.seed !== seed) copyStart = { lab, seed, world: learnersStartOf(lab, seed) };
   return copyStart.world;
 }
 
