@@ -6,9 +6,9 @@
 import { peerRates } from "./beside.ts";
 import { bootThree, deployment, firstPod, idleHour, requests } from "./cluster.ts";
 import { coldRatioLines } from "./cold-ratios.ts";
+import { commandTimeLines } from "./command-times.ts";
 import { drillLines } from "./drill.ts";
 import { idleGroupHour, millionPutsAndGets, steppedGroupHour } from "./etcd.ts";
-import { gradeTimeLines } from "./grade-times.ts";
 import { httpLines } from "./http.ts";
 import { incidentLines } from "./incidents.ts";
 import { kernelSteps, mapWrites } from "./kernel.ts";
@@ -62,7 +62,7 @@ if ("drill".includes(filter)) for (const line of await drillLines()) console.log
 if ("project".includes(filter)) for (const line of projectLines()) console.log(line);
 if ("reactions".includes(filter)) for await (const line of reactionLines()) console.log(line);
 if ("incidents".includes(filter)) for (const line of incidentLines()) console.log(line);
-if ("grade times".includes(filter)) for (const line of gradeTimeLines()) console.log(line);
+if ("commands".includes(filter)) for (const line of commandTimeLines()) console.log(line);
 if ("webernetes".includes(filter)) for (const line of coldRatioLines()) console.log(line);
 if ("http".includes(filter)) for (const line of await httpLines()) console.log(line);
 // The peer's cluster never stops, and its timers would keep this process alive.
