@@ -51,6 +51,7 @@ export function problemsIn(figures: readonly Element[]): readonly string[] {
   /** The shape that a text is drawn on, or the nearest element that has a border or cuts it off. Text may scroll, or end in an ellipsis. */
   const boxOf = (element: Element, { x, y, width, height }: DOMRect): DOMRect | undefined => {
     const shapes = [...(element.closest("svg")?.querySelectorAll("rect:not(.map-focus)") ?? [])];
+    if (element.matches("circle + text:last-child")) shapes.push(element.previousElementSibling!);
     const center = new DOMRect(x + width / 2, y + height / 2, 1, 1);
     const shape = shapes
       .map((candidate) => candidate.getBoundingClientRect())
