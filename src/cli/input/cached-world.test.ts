@@ -50,3 +50,10 @@ test("the files are limited, and a world that shares one is not taken for anothe
   expect(seeds.map((seed) => cachedWorld([seed], () => ({ seed }), cache).seed)).toEqual(seeds);
   expect(readdirSync(cache.directory).length).toBeLessThanOrEqual(256);
 });
+
+test("a long trace is stored too", () => {
+  const cache = newCache();
+  const simulate = vi.fn(() => Array.from({ length: 20_000 }).reduce((before) => ({ before }), null));
+  for (const _ of [1, 2]) cachedWorld([], simulate, cache);
+  expect(simulate).toHaveBeenCalledOnce();
+});
