@@ -1,10 +1,11 @@
 /**
  * The wall-clock time and peak memory of whole `workbook` processes, as medians of `RUNS` runs (default: 3).
+ * Each runs twice in a row: first without the cached clusters, and then again with them.
  * `ONLY=TEXT` selects the commands whose names contain TEXT.
  * `OTHER_CHECKOUT=DIR npm run bench -- commands` also measures another checkout, which needs its dependencies.
  * The two take turns, so a change in the machine's speed affects both.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { HARDENED } from "../drill/applications.ts";
@@ -35,6 +36,8 @@ interface Usage {
 interface Side {
   readonly checkout: string;
   readonly directory: string;
+  readonly first: Usage[];
+  readonly again: Usage[];
 }
 
 export function* commandTimeLines(): Generator<string> {
@@ -42,45 +45,47 @@ export function* commandTimeLines(): Generator<string> {
   const here = resolve(import.meta.dirname, "../..");
   const checkouts = other === undefined ? [here] : [resolve(other), here];
   const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
-  const head = ["`workbook`", ...(other === undefined ? ["Here"] : ["Other", "Here", "Ratio of the times"])];
+  const head = ["`workbook`", ...(other === undefined ? [] : ["Other"]), "Here"];
   yield* [line(head), line(head.map(() => "---"))];
-  for (const [name, lines] of Object.entries(COMMANDS)) {
-    if (!name.includes(process.env["ONLY"] ?? "")) continue;
-    const medians = medianUsage(checkouts, lines);
-    const cells = medians.map(({ seconds, mebibytes }) => `${seconds.toFixed(1)} s, ${mebibytes.toFixed(0)} MiB`);
-    const [before, after] = medians;
-    yield line([name, ...cells, ...(before && after ? [(after.seconds / before.seconds).toFixed(2)] : [])]);
-  }
+  for (const [name, lines] of Object.entries(COMMANDS))
+    if (name.includes(process.env["ONLY"] ?? "")) yield line([name, ...timeOnEach(checkouts, lines).map(describe)]);
 }
 
-function medianUsage(checkouts: readonly string[], lines: readonly string[]): readonly Usage[] {
+function describe({ first, again }: Side): string {
+  const seconds = (runs: readonly Usage[]): string => median(runs.map((run) => run.seconds)).toFixed(1);
+  return `${seconds(first)} s, again ${seconds(again)} s, ${median(first.map((run) => run.mebibytes)).toFixed(0)} MiB`;
+}
+
+function timeOnEach(checkouts: readonly string[], lines: readonly string[]): readonly Side[] {
   const home = mkdtempSync(join(tmpdir(), "workbook-bench-"));
-  // Each checkout grades its own solution, because a lab may have changed between them.
-  const sides = checkouts.map((checkout, index) => ({
-    checkout,
-    directory: join(home, String(index)),
-    runs: [] as Usage[],
-  }));
+  const sides = checkouts.map((checkout, index): Side => {
+    return { checkout, directory: join(home, String(index)), first: [], again: [] };
+  });
+  let count = 0;
+  const time = (side: Side): Usage => workbook(side, lines.at(-1)!.replace("RUN", `run-${count++}`));
   for (const side of sides) {
     mkdirSync(side.directory);
     writeFileSync(join(side.directory, "application.yaml"), HARDENED);
+    // Each checkout grades its own solution, because a lab may have changed between them.
     for (const line of lines.slice(0, -1)) workbook(side, line);
+    time(side); // Fills the compile cache.
   }
-  // The first round fills the caches, and is not counted.
-  for (let round = 0; round <= runsOr(3); round++)
-    for (const side of sides) side.runs.push(workbook(side, lines.at(-1)!.replace("RUN", `run-${round}`)));
+  for (let round = 0; round < runsOr(3); round++)
+    for (const side of sides) {
+      for (const file of globSync(join(side.directory, "cache/*/workbook-world-*"))) rmSync(file);
+      side.first.push(time(side));
+      side.again.push(time(side));
+    }
   rmSync(home, { recursive: true });
-  return sides.map(({ runs: [, ...counted] }) => ({
-    seconds: median(counted.map(({ seconds }) => seconds)),
-    mebibytes: median(counted.map(({ mebibytes }) => mebibytes)),
-  }));
+  return sides;
 }
 
 /** Throws unless the command succeeds. */
 function workbook({ checkout, directory }: Side, line: string): Usage {
   const before = performance.now();
   const args = [join(checkout, "src/cli/bin.mjs"), ...line.split(" ")];
-  const { status, stderr, mebibytes } = runMeasured(args, { cwd: directory });
+  const env = { NODE_COMPILE_CACHE: join(directory, "cache") };
+  const { status, stderr, mebibytes } = runMeasured(args, { cwd: directory, env });
   if (status !== 0) throw new Error(`workbook ${line}: exit code ${status}\n${stderr}`);
   return { seconds: (performance.now() - before) / 1000, mebibytes };
 }
