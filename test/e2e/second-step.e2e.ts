@@ -160,10 +160,10 @@ test("an exam that two tabs show begins in the one in which it is started", asyn
   const other = await context.newPage();
   await other.goto(page.url());
   await press(other, "Start the clock");
-  await expect(page.getByText("This paper is open in another tab")).toBeVisible();
+  await expect(page.getByText("Another tab has opened or changed this paper")).toBeVisible();
   await expect(other.getByRole("timer")).toBeVisible();
   await press(page, "Continue in this tab");
-  await expect(other.getByText("This paper is open in another tab")).toBeVisible();
+  await expect(other.getByText("Another tab has opened or changed this paper")).toBeVisible();
   await page.reload();
   await expect(page.getByRole("timer")).toBeVisible();
 });

@@ -55,9 +55,9 @@ unsaved:
   linted: 0e2ge4
   text: 浏览器存储已满或被禁用，你的作答无法保存。离开前先下载作答，之后可以在进度页面导入。
 elsewhere:
-  source: j7hc3j
-  linted: 94gxbe
-  text: 这份试卷已在另一个标签页中打开。为避免两边的作答互相覆盖，这里已暂停。
+  source: c2l2dt
+  linted: y0llyd
+  text: 另一个标签页已打开或改动了这份试卷。为避免两边的作答互相覆盖，这里已暂停。
 continueHere:
   source: zln901
   linted: cft7uw
