@@ -3,10 +3,12 @@
 // every lab a level, even one that is in no series.
 //
 // The directory may have a lock file, which says which exercises are required, and pins the version of each.
+import { join } from "node:path";
 import { chapterIdOf, type Lab, type Quiz } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import type { SubmittedWork } from "../grade/work.ts";
 import type { InvalidInput } from "../invalid.ts";
+import { nameOnDisk } from "../submission/submission-directory.ts";
 
 /** The learner's answer to a lab, as read from its directory. */
 export type Work = Extract<SubmittedWork, { readonly submission: unknown }>;
@@ -74,6 +76,11 @@ export interface CourseLearner {
 
 export function isLevel(part: CoursePart): part is CourseLevel {
   return "lab" in part;
+}
+
+/** The path of one of a level's files, which the learner's editor may have renamed. */
+export function fileOf({ path, lab }: CourseLevel, name: string): string {
+  return join(path, nameOnDisk(path, name, lab));
 }
 
 /** Only a lab in a series has `level`, which holds its settings there, such as its number. */

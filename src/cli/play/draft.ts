@@ -1,15 +1,14 @@
 // The changes that a level's shell has made to the answer and has not saved yet: new commands, edited files, an undo or
 // a reset. They are kept apart from the files on disk, which the learner's editor may change meanwhile. `withDraft`
 // combines the two, and `saveDraft` writes the result. `Work` is a learner's whole answer to the level.
-import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { starterOf } from "@workbook/labs";
 import { writeWhole } from "../output/write-whole.ts";
 import { appendLines, withLines } from "../shell/draft.ts";
-import { COMMANDS, nameOnDisk } from "../submission/submission-directory.ts";
+import { COMMANDS, withNamesOnDisk } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import type { Addition } from "../threads/level/level-cluster.ts";
-import type { Course, CourseLevel, Work } from "./course.ts";
+import { type Course, type CourseLevel, fileOf, type Work } from "./course.ts";
 import type { Changes } from "./hidden-directory.ts";
 import { restoreStarter } from "./reset.ts";
 import { keepCommands } from "./undo.ts";
@@ -104,22 +103,21 @@ export function saveDraft(
   const files = draft.startsOver ? withDraft(onDisk, draft).submission.files : validEdits(onDisk, draft);
   const undo = validUndo(onDisk, draft);
   if (undo !== undefined) keepCommands(course, level, undo.keptCommands);
-  if (draft.newCommands.length > 0) appendLines(join(level.path, nameOnDisk(level.path, COMMANDS)), draft.newCommands);
+  if (draft.newCommands.length > 0) appendLines(fileOf(level, COMMANDS), draft.newCommands);
   for (const { path, isEditable } of level.lab.files) {
     const text = files[path];
-    if (isEditable && text !== undefined) writeWhole(join(level.path, path), text);
+    if (isEditable && text !== undefined) writeWhole(fileOf(level, path), text);
   }
   return backup;
 }
 
-/** The files of the answer in this directory that saving the draft would change. */
-export function changesOf(draft: ShellDraft, onDisk: Work, directory: string): Changes {
+/** The files of the answer of this level that saving the draft would change. */
+export function changesOf(draft: ShellDraft, onDisk: Work, level: CourseLevel): Changes {
   const keepsScript = !draft.startsOver && validUndo(onDisk, draft) === undefined;
-  const name = nameOnDisk(directory, COMMANDS);
   const script = keepsScript
-    ? withLines(join(directory, name), draft.newCommands)
+    ? withLines(fileOf(level, COMMANDS), draft.newCommands)
     : `${withDraft(onDisk, draft).submission.commands.join("\n")}\n`;
-  return { [name]: script, ...validEdits(onDisk, draft) };
+  return withNamesOnDisk(level.path, { [COMMANDS]: script, ...validEdits(onDisk, draft) }, level.lab);
 }
 
 /** The draft's edits, without those of a file that has since changed on disk. */

@@ -1,11 +1,10 @@
 // Opens a level's file in the learner's own editor.
-import { join } from "node:path";
 import { InvalidInput } from "../invalid.ts";
 import { atLine, EDITOR as DEFAULT_EDITOR, launch } from "../kubectl/editor.ts";
 import { COMMANDS } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { playText } from "../text.ts";
-import type { CourseLevel } from "./course.ts";
+import { type CourseLevel, fileOf } from "./course.ts";
 import { markedLines } from "./marked-lines.ts";
 import { editedFiles } from "./screen/files-to-edit.ts";
 
@@ -20,7 +19,7 @@ export function preferredEditor({ environment }: Terminal): string | undefined {
  */
 export function editLevel(level: CourseLevel, terminal: Terminal): void {
   const editor = preferredEditor(terminal) || DEFAULT_EDITOR;
-  const file = join(level.path, editedFiles(level)[0] ?? COMMANDS);
+  const file = fileOf(level, editedFiles(level)[0] ?? COMMANDS);
   const [line] = markedLines(level);
   // Each editor has its own way to take a line, such as `vi +7 FILE` or `hx FILE:7`.
   const withLine = atLine({ editor, file }, line);

@@ -17,6 +17,7 @@ import { type CommandSummary, isLook as isReadOnly } from "../../runtime/protoco
 import type { EvaluationOutcome, EvaluationRequest } from "../../runtime/protocol/evaluation.ts";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
 import { allWords, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
+import { InvalidInput } from "../invalid.ts";
 import { hasTextPicture } from "../text-picture/text-picture.ts";
 import type { Observation } from "../threads/level/level-cluster.ts";
 import { SimulationCancelled, SimulationStopped, Simulator } from "../threads/simulator.ts";
@@ -229,7 +230,8 @@ export class LevelSession {
   /** Whether the latest work earns all points. */
   get isSolved(): boolean {
     const { result, error } = this.evaluator.shown;
-    return result?.final?.passed === true && error === undefined && this.stoppedByLimit === undefined;
+    const hasPassed = result?.final?.passed === true && error === undefined && this.stoppedByLimit === undefined;
+    return hasPassed && !(this.level.read() instanceof InvalidInput);
   }
 
   /** This state in the form from which the page chooses its reply. */

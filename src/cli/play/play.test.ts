@@ -17,7 +17,9 @@ import { openCourse } from "./open-course.ts";
 import { gradeLevels, statusOf } from "./progress.ts";
 import { Recorder } from "./recorder.ts";
 import { reset } from "./reset.ts";
+import { listFiles } from "./screen/files-to-edit.ts";
 import { replyLines } from "./screen/reply.ts";
+import { SavedVersions } from "./undo.ts";
 import { watchLevel } from "./watch-level.ts";
 
 import loop from "../../features/lab/text/en/loop.json" with { type: "json" };
@@ -155,6 +157,45 @@ test("a reset keeps each earlier answer where no grade looks, and restores a del
   const reopened = openCourse(["s"], {}, terminal);
   expect(reset(reopened, reopened.levels[0]!, terminal)).toContain("restored");
   expect([read(`s/${FIRST}/web.yaml`), ...texts()]).toEqual([starter, ...handedOut]);
+});
+
+test("a level is not solved while its file cannot be read", async () => {
+  const { course, level, work } = open(FIRST);
+  const session = new LevelSession(course, level);
+  write(`s/${FIRST}/web.yaml`, withSleep(5));
+  await session.grade(work());
+  expect(session.isSolved).toBe(true);
+  write(`s/${FIRST}/web.yaml`, "\0");
+  expect(session.isSolved).toBe(false);
+});
+
+test("an undo after an unreadable save takes back only that one", () => {
+  const { course, level } = open(FIRST);
+  const versions = new SavedVersions();
+  const [starter, solved] = [read(`s/${FIRST}/web.yaml`), withSleep(5)];
+  for (const text of [starter, solved, "\0"]) {
+    write(`s/${FIRST}/web.yaml`, text);
+    versions.add(level.read());
+  }
+  for (const text of [solved, starter]) {
+    versions.undo(course, level);
+    versions.add(level.read());
+    expect(read(`s/${FIRST}/web.yaml`)).toBe(text);
+  }
+});
+
+test.each([false, true])("a renamed file stays the only answer (only visited: %s)", async (mustStayUnchanged) => {
+  const { course, level } = open(MIXED.id);
+  renameSync(join(level.path, "web.yaml"), join(level.path, "web.yml"));
+  expect(listFiles(level, terminal)).toContain("web.yml");
+  const run = await openShell(MIXED.id, { mustStayUnchanged });
+  await run("echo '# mine' >> web.yaml");
+  expect(run.recorder.changes()).not.toHaveProperty(["web.yaml"]);
+  run.recorder.save();
+  expect(read(`s/${MIXED.id}/web.yml`)).toContain("# mine");
+  reset(course, level, terminal);
+  expect(read(`s/${MIXED.id}/web.yml`)).not.toContain("# mine");
+  expect(readdirSync(level.path)).not.toContain("web.yaml");
 });
 
 test("a save by renaming is reported once, and a half-written file only if it stays so", async () => {

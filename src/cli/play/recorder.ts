@@ -55,7 +55,7 @@ export class Recorder implements Draft {
   }
 
   changes(): Changes {
-    return this.draft === EMPTY_DRAFT ? {} : changesOf(this.draft, this.readFromDisk(), this.directory);
+    return this.draft === EMPTY_DRAFT ? {} : changesOf(this.draft, this.readFromDisk(), this.level);
   }
 
   /** The answer as it would be with one more command. */

@@ -1,14 +1,14 @@
 // Puts a level's files back as they were handed out. The learner's version is copied first, so no work is lost.
 import { existsSync } from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
+import { relative, resolve, sep } from "node:path";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { hintsWithoutAnswers } from "../assignment/hints-file.ts";
 import type { Files } from "../assignment/write-files.ts";
 import { shownPath } from "../invalid.ts";
-import { HINTS, TASK } from "../submission/submission-directory.ts";
+import { HINTS, TASK, withNamesOnDisk } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { playText } from "../text.ts";
-import type { Course, CourseLevel, CoursePart } from "./course.ts";
+import { type Course, type CourseLevel, type CoursePart, fileOf, isLevel } from "./course.ts";
 import { replaceFilesIn } from "./hidden-directory.ts";
 
 /** Restores the level's starter files, and returns the message for the learner. */
@@ -23,7 +23,7 @@ export function restoreStarter(
   level: CourseLevel,
   { workingDirectory }: Terminal,
 ): { readonly backup: string | undefined; readonly wasIncomplete: boolean } {
-  const isMissing = (name: string): boolean => !existsSync(join(level.path, name));
+  const isMissing = (name: string): boolean => !existsSync(fileOf(level, name));
   // The task and the hints are no part of the answer, and the assignment may have changed them, so they stay.
   const isLeftAlone = (name: string): boolean => (name === TASK || name === HINTS) && !isMissing(name);
   const files = Object.entries(handedOutFiles(course, level, workingDirectory)).filter(([name]) => !isLeftAlone(name));
@@ -35,8 +35,10 @@ export function restoreStarter(
  * Writes these files of a level or a quiz, after making a backup of each that it overwrites.
  * Returns the directory of the backup, or undefined if nothing was overwritten.
  */
-export function replaceFiles(course: Course, { exercise, path }: CoursePart, files: Files): string | undefined {
-  return replaceFilesIn(path, files, { root: course.root, name: `resets/${exercise.id}` });
+export function replaceFiles(course: Course, part: CoursePart, files: Files): string | undefined {
+  const { exercise, path } = part;
+  const renamed = withNamesOnDisk(path, files, isLevel(part) ? part.lab : undefined);
+  return replaceFilesIn(path, renamed, { root: course.root, name: `resets/${exercise.id}` });
 }
 
 /** The files with which a level's directory begins, given the course's settings. */

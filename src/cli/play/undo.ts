@@ -1,11 +1,11 @@
 // Undo in a terminal: removes commands from a level's script (`commands.sh`), or returns its files to an earlier save.
 // A copy of what was there is kept.
-import { join } from "node:path";
 import type { Submission } from "@workbook/labs";
 import { type CommandSummary, isLook as isReadOnly } from "../../runtime/protocol/command-summary.ts";
+import { InvalidInput } from "../invalid.ts";
 import { type ScriptCommand, splitScript } from "../submission/split-script.ts";
-import { COMMANDS, nameOnDisk, readText } from "../submission/submission-directory.ts";
-import type { Course, CourseLevel, Work } from "./course.ts";
+import { COMMANDS, readText } from "../submission/submission-directory.ts";
+import { type Course, type CourseLevel, fileOf, type Work } from "./course.ts";
 import { replaceFiles } from "./reset.ts";
 
 /**
@@ -24,8 +24,7 @@ function hadNoEffect(command: CommandSummary): boolean {
 
 /** Rewrites the level's script so that it has only these commands. Its comments stay. */
 export function keepCommands(course: Course, level: CourseLevel, kept: readonly string[]): void {
-  const name = nameOnDisk(level.path, COMMANDS);
-  const file = join(level.path, name);
+  const file = fileOf(level, COMMANDS);
   const text = readText(file);
   const writtenBy = "person";
   const dropped = findDropped([...splitScript({ file, text }, writtenBy)], kept);
@@ -33,7 +32,7 @@ export function keepCommands(course: Course, level: CourseLevel, kept: readonly 
   // Such a script has no comments to lose, so it is written afresh.
   const newText =
     dropped === undefined ? kept.map((command) => `${command}\n`).join("") : withoutLinesOf(dropped, text);
-  replaceFiles(course, level, { [name]: newText });
+  replaceFiles(course, level, { [COMMANDS]: newText });
 }
 
 /** The script's commands that are not kept. Undefined if it does not have all the kept ones, in their order. */
@@ -57,10 +56,14 @@ function withoutLinesOf(commands: readonly ScriptCommand[], script: string): str
 
 /** The earlier saves of a level's editable files, while its screen is open. */
 export class SavedVersions {
-  private readonly versions: Submission["files"][] = [];
+  /** The latest is undefined if it cannot be read. */
+  private readonly versions: (Submission["files"] | undefined)[] = [];
 
   /** Notes a save, unless its editable files are the same as in the previous one. */
-  add({ lab, submission }: Work): void {
+  add(work: Work | InvalidInput): void {
+    if (this.versions.at(-1) === undefined) this.versions.pop();
+    if (work instanceof InvalidInput) return void this.versions.push(undefined);
+    const { lab, submission } = work;
     const isEditable = (name: string): boolean => lab.files.some((file) => file.path === name && file.isEditable);
     const files = Object.fromEntries(Object.entries(submission.files).filter(([name]) => isEditable(name)));
     if (JSON.stringify(files) !== JSON.stringify(this.versions.at(-1))) this.versions.push(files);

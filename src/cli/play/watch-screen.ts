@@ -157,8 +157,8 @@ export class WatchScreen {
     if (this.lastGradedWork !== undefined) this.attempts += 1;
     this.lastGradedWork = work;
     this.isGrading = true;
+    this.versions.add(work);
     if (!(work instanceof InvalidInput)) {
-      this.versions.add(work);
       this.draw();
       await this.session.grade(work);
     }

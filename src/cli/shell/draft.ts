@@ -8,7 +8,7 @@ import { homeFilesOf } from "../../runtime/console/files.ts";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { type Changes, replaceFilesIn } from "../play/hidden-directory.ts";
 import { markedEncoding } from "../../runtime/own-files/decode.ts";
-import { nameOnDisk, readText } from "../submission/submission-directory.ts";
+import { nameOnDisk, readText, withNamesOnDisk } from "../submission/submission-directory.ts";
 
 export interface Draft {
   /** The directory of the answer. */
@@ -68,11 +68,13 @@ export function withLines(file: string, lines: readonly string[]): string {
 /** The edits of a lab or a project whose answer is a set of files. */
 export class FileDraft implements Draft {
   readonly directory: string;
+  private readonly lab: Lab;
   private readonly filesInShell: () => FileTexts;
   private saved: FileTexts;
 
-  constructor(directory: string, filesInShell: () => FileTexts) {
+  constructor(directory: string, lab: Lab, filesInShell: () => FileTexts) {
     this.directory = directory;
+    this.lab = lab;
     this.filesInShell = filesInShell;
     this.saved = filesInShell();
   }
@@ -80,7 +82,8 @@ export class FileDraft implements Draft {
   changes(): Changes {
     const files = this.filesInShell();
     const changed = Object.keys({ ...this.saved, ...files }).filter((name) => files[name] !== this.saved[name]);
-    return Object.fromEntries(changed.map((name) => [name, files[name] ?? null]));
+    const changes = Object.fromEntries(changed.map((name) => [name, files[name] ?? null]));
+    return withNamesOnDisk(this.directory, changes, this.lab);
   }
 
   save(): string | undefined {

@@ -34,7 +34,7 @@ export async function openAnswer(path: string, options: Options, terminal: Termi
   const directory = printable(shownPath(path, terminal.workingDirectory));
   const notice = hasDraft ? "" : folded(`${cliText.shellHasCopy({ directory })}\n`);
   const withDraft = (shell: Shell, files: () => FileTexts): Shell =>
-    hasDraft ? Object.assign(shell, { draft: new FileDraft(path, files) }) : shell;
+    hasDraft ? Object.assign(shell, { draft: new FileDraft(path, lab, files) }) : shell;
   // The text waits until the shell opens, because the terminal may still show that the answer is being checked.
   const announcing =
     (text: string, open: ShellFactory): ShellFactory =>

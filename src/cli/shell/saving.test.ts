@@ -72,7 +72,7 @@ test.each(KINDS)("after `%s`, a pipe saves only with --save, and says so", async
   expect(answer().split(MINE)).toHaveLength(2);
 });
 
-test.each(KINDS.slice(0, 3))("after `%s`, a script that an editor has renamed is continued", async (...kind) => {
+test.each(KINDS.slice(0, 4))("after `%s`, a file that an editor has renamed is continued", async (...kind) => {
   const { home, lines, answer } = await begin(kind);
   const script = join(home, "work", kind[2]);
   renameSync(script, `${script}.txt`);

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { textOfBytes } from "@workbook/engine";
-import { FILE_BYTES_MAX } from "@workbook/labs";
+import { FILE_BYTES_MAX, type Lab } from "@workbook/labs";
 import { decodeText, markedEncoding } from "../../runtime/own-files/decode.ts";
 import { SCRIPT_BYTES_MAX } from "../../runtime/protocol/submission-limits.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -168,12 +168,25 @@ export function fileIn({ path, files, unreadable }: SubmissionDirectory, name: s
 }
 
 /** The name under which `fileIn` finds a file in this directory. A second file with the exact name would hide that one from the grade. */
-export function nameOnDisk(directory: string, name: string): string {
-  if (existsSync(join(directory, name)) || !existsSync(directory)) return name;
+export function nameOnDisk(directory: string, name: string, lab?: Lab): string {
+  // A project's files have only their exact names.
+  if (lab?.stage !== undefined || existsSync(join(directory, name)) || !existsSync(directory)) return name;
+  const isOtherFile = (file: string): boolean => lab?.files.some(({ path }) => path === file) === true;
   const variant = contentsOf(diskDirectory(directory)).find(
-    (one) => one.kind === "file" && isVariantOf(one.name, name),
+    (one) => one.kind === "file" && isVariantOf(one.name, name) && !isOtherFile(one.name),
   );
   return variant?.name ?? name;
+}
+
+/** Files of a lab, under the names that they have in this directory. */
+export function withNamesOnDisk<Content>(
+  directory: string,
+  files: Readonly<Record<string, Content>>,
+  lab: Lab | undefined,
+): Readonly<Record<string, Content>> {
+  return Object.fromEntries(
+    Object.entries(files).map(([name, content]) => [nameOnDisk(directory, name, lab), content]),
+  );
 }
 
 /** Files with a similar name and other content beside the file of exactly this name, such as `app.yml` beside `app.yaml`. */

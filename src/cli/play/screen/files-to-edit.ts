@@ -1,10 +1,9 @@
 // Tells the learner which files of a level to edit, and at which lines, as in "Edit `pod.yaml:7,9` and save."
-import { join } from "node:path";
 import { shownPath } from "../../invalid.ts";
 import { ANSWERS, COMMANDS } from "../../submission/submission-directory.ts";
 import type { Terminal } from "../../terminal.ts";
 import { joinList, playText } from "../../text.ts";
-import { type CourseLevel, isInSeries } from "../course.ts";
+import { type CourseLevel, fileOf, isInSeries } from "../course.ts";
 import { markedLines, marksOnlyBeginning } from "../marked-lines.ts";
 
 /** The sentence that says which files to edit. Empty if the answer is only what the shell records. */
@@ -36,7 +35,7 @@ export function listFiles(level: CourseLevel, terminal: Terminal, extraFiles: re
   const lineNumbers = marksOnlyBeginning(level) ? [] : markedLines(level);
   const firstFileSuffix = lineNumbers.length === 0 ? "" : `:${lineNumbers.join(",")}`;
   const paths = [...editedFiles(level), ...extraFiles].map((name, index) => {
-    const path = shownPath(join(level.path, name), terminal.workingDirectory);
+    const path = shownPath(fileOf(level, name), terminal.workingDirectory);
     return `\`${path}${index === 0 ? firstFileSuffix : ""}\``;
   });
   return joinList(paths);
