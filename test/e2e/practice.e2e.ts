@@ -68,6 +68,23 @@ test("an incident ends with a postmortem, and can be rewound", AXE, async ({ pag
   await expect(page.getByRole("heading", { name: /^Incidents due/ })).toHaveCount(0);
 });
 
+test("an open incident does not return after another tab has deleted all work", async ({ page, context }) => {
+  await page.goto(`/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }).replace("/", "=")}`);
+  await expect(page.locator("[data-ready]")).toBeVisible();
+  const other = await context.newPage();
+  await other.goto("/progress/");
+  await other.getByRole("button", { name: "Delete all" }).click();
+  await confirmQuestion(other);
+  const resume = page.getByRole("button", { name: "Continue in this tab" });
+  await expect(resume).toBeVisible();
+  await other.goto("/incidents/");
+  await expect(other.getByText("Solve an incident to start a streak")).toBeVisible();
+  await expect(other.getByText("In progress")).toHaveCount(0);
+  await resume.click();
+  await expect(page.locator("[data-ready]")).toBeVisible();
+  await expect(other.getByText("In progress")).toBeVisible();
+});
+
 test("an incident's diagram shows what has been looked at, also after a reload", async ({ page }) => {
   const id = drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 });
   const { ns, web } = generate(id, dataFiles).application.variables;

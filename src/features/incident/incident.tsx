@@ -56,11 +56,12 @@ function RunningIncident({ card, level, causes, ticket }: RunningIncidentProps):
   const status = useStatus(session);
   const isReady = status === "ready" && !managed.isElsewhere;
   const stored = ifReadable(useStored(incidentStore, id));
-  const isNew = stored === undefined;
+  // Only opening the incident here begins an attempt, so one that another tab deletes stays deleted.
   useEffect(() => {
-    if (isNew) incidentStore.put(newIncident({ id, title, level }, progressStore().state().progress.labs[id]));
-  }, [isNew, id, title, level]);
-  if (session !== undefined && isReady && !isNew)
+    if (!managed.isElsewhere && ifReadable(incidentStore.find(id)) === undefined)
+      incidentStore.put(newIncident({ id, title, level }, progressStore().state().progress.labs[id]));
+  }, [managed.isElsewhere, id, title, level]);
+  if (session !== undefined && isReady && stored !== undefined)
     return (
       <IncidentBench
         key={managed.sessionKey}
