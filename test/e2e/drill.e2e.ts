@@ -99,6 +99,15 @@ test("the field for a chart's release shows the name in use after the chart is d
   await expect(field).toHaveValue("");
 });
 
+test("the browser asks before a reload discards typed YAML that has been run", async ({ page }) => {
+  await page.goto("/drill/");
+  await page.getByRole("button", { name: /^Paste/ }).click();
+  await page.locator(".drill textarea").fill("kind: Typed\n");
+  await page.locator(".drill-source .button-main").click();
+  await expect(page.locator(".drill-summary")).toContainText("pasted.yaml");
+  expect(await page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })))).toBe(true);
+});
+
 test("the top bar leads to the page, which shows test runs, accepted failures and withheld patches", async ({
   page,
 }) => {

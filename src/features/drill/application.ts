@@ -17,6 +17,9 @@ export interface Application {
   readonly scope?: string | undefined;
 }
 
+/** The name of YAML that was typed or pasted, and so may be in no file. */
+export const PASTED = "pasted.yaml";
+
 export const EXAMPLE: Application = { files: DRILL_EXAMPLE.files, skipped: [], values: [] };
 
 /** New files replace the application, unless they can only be values for its chart, or baselines. */

@@ -5,7 +5,7 @@ import { createReplayer } from "./replayer.ts";
 import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
 import { askToConfirm } from "../../ui/confirm.ts";
-import { type Application, baselinesIn, EXAMPLE } from "./application.ts";
+import { type Application, baselinesIn, EXAMPLE, PASTED } from "./application.ts";
 import { AppliedPatches } from "./applied-patches.tsx";
 import { AssumptionControls } from "./assumption-controls.tsx";
 import { Detail } from "./detail.tsx";
@@ -43,7 +43,7 @@ export function Drill(): ReactNode {
   useEffect(() => {
     kept = { application, assumptions, steps, chosen, draft };
   }, [application, assumptions, steps, chosen, draft]);
-  useQuestionBeforeUnload(steps.length > 0 || draft !== undefined);
+  useQuestionBeforeUnload(steps.length > 0 || draft !== undefined || PASTED in application.files);
   const detail = useRef<HTMLElement>(null);
   const [replayer] = useState(createReplayer);
   useEffect(() => {
@@ -134,7 +134,7 @@ export function Drill(): ReactNode {
   );
 }
 
-/** Nothing is stored, so the browser asks before a reload discards the patches or a draft. */
+/** Nothing is stored, so the browser asks before a reload discards the patches or typed YAML. */
 function useQuestionBeforeUnload(hasWork: boolean): void {
   useEffect(() => {
     const ask = (event: Event): void => event.preventDefault();

@@ -5,15 +5,13 @@ import { SizeLimit } from "../../workbench/editor/size-limit.tsx";
 import { ChooseFiles } from "../../workbench/files/choose-files.tsx";
 import { loadSources } from "../../workbench/files/load-sources.ts";
 import { type Source, sourcesIn } from "../../workbench/files/sources.ts";
-import { type Application, chartsIn, scopesOf, valuesFilesOf, withFiles } from "./application.ts";
+import { type Application, chartsIn, PASTED, scopesOf, valuesFilesOf, withFiles } from "./application.ts";
 
 interface Props {
   readonly application: Application;
   /** Resolves to false if the reader keeps the present application. */
   readonly onOpen: (application: Application) => Promise<boolean>;
 }
-
-const PASTED = "pasted.yaml";
 
 interface SourceProps extends Props {
   /** What was typed into the editor stays there until the drills have run with it. */
