@@ -4,7 +4,7 @@
  * series whose names contain TEXT, and `RUNS` sets the number of visits on the fast link.
  *
  * It times from the address until the reply to a first move is drawn. The move is an arrow key on the picture's first
- * handle, or else a click on its first button, and is made as soon as the level has shown the grade of its opening.
+ * handle, or else Enter on its first button, and is made as soon as the level has shown the grade of its opening.
  */
 import { chromium } from "@playwright/test";
 import { serveStaticSite } from "../../src/server/static-site.mjs";
@@ -23,9 +23,9 @@ declare global {
 function makeFirstMove(): void {
   let opening: string | undefined;
   const move = (control: Element): void => {
-    const isAtEnd = control.ariaValueNow === control.ariaValueMax;
-    const key = new KeyboardEvent("keydown", { key: isAtEnd ? "ArrowLeft" : "ArrowRight", bubbles: true });
-    control.dispatchEvent(control.role === "slider" ? key : new MouseEvent("click", { bubbles: true }));
+    const arrow = control.ariaValueNow === control.ariaValueMax ? "ArrowLeft" : "ArrowRight";
+    const key = control.role === "slider" ? arrow : "Enter";
+    control.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
   };
   const observer = new MutationObserver(() => {
     const graded = document.querySelector<HTMLElement>('.level-outcome[data-drawing="false"]')?.dataset["graded"];
