@@ -6,6 +6,7 @@ import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
 import { openQuestion, pages, questionsOn, storedProgress } from "./support/quiz.ts";
+import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const index = makeQuestionIndex(pages);
 
@@ -84,4 +85,16 @@ test("an empty review asks a question that is missed in another tab", async ({ p
   const form = await openQuestion(await context.newPage(), "/probes/", item);
   await form.getByRole("button", { name: "Show the answer" }).click();
   await expect(page.locator(`[data-item="${item.id}"]`)).toBeVisible();
+});
+
+test("a review that stays open overnight counts what has become due", OWN_CLOCK, async ({ page }) => {
+  const items = { [sure!.key]: [{ at: Date.now(), isRight: true, isFirst: true, hash: null }] };
+  const record = JSON.stringify({ ...noProgress, items });
+  await addInitScript(page, (text) => localStorage.setItem("workbook.record", text), record);
+  await page.goto("/review/");
+  await expect(page.getByText("Nothing is due")).toBeVisible();
+  await page.clock.setFixedTime(Date.now() + 30 * 86_400_000);
+  await page.dispatchEvent("body", "visibilitychange");
+  await expect.soft(page.locator(".progress-link")).toContainText("Reviews due 1");
+  await expect(page.locator(`[data-item="${sure!.id}"]`)).toBeVisible();
 });

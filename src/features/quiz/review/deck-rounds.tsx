@@ -23,7 +23,7 @@ export function DeckRounds({ empty, ...study }: Study & { readonly empty: ReactN
   const [round, setRound] = useState(() => openingRound(study, visit));
   const [number, setNumber] = useState(1);
   useEffect(() => storeRound({ ...round, deck: deck.name, visit }), [round, deck.name, visit]);
-  // An answer in another tab can fill a deck that was empty.
+  // An answer in another tab, or a new day, can fill a deck that was empty.
   if (round.ids.length === 0 && deck.ids.length > 0) setRound(roundAfter(study, []));
   if (round.ids.length === 0) return empty;
   const { unasked, stillDue } = remainderOf(study, askedUpTo(round));

@@ -1,13 +1,14 @@
 import Link from "@docusaurus/Link";
 import { useLocation } from "@docusaurus/router";
 import hashes from "@generated/workbook/default/questions.json";
-import { type ReactNode, useMemo, useState } from "react";
+import { type ReactNode, useMemo } from "react";
 import { dueCauses } from "../../../runtime/storage/work/incident-attempt.ts";
 import { reviewOrder } from "../../../runtime/storage/work/review-queue.ts";
 import { reviewText } from "../text/review.ts";
 import { currentPageOf } from "../../../ui/contents/contents.ts";
 import { course } from "../../../ui/contents/course.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
+import { useVisitTime } from "../../../ui/use-visit-time.ts";
 import { CramChoice } from "./cram-choice.tsx";
 import { DeckRounds } from "./deck-rounds.tsx";
 import { cramDeck, dueDeck, interviewDeck, withTickedQuestions } from "./decks.ts";
@@ -20,7 +21,7 @@ export function Queue(): ReactNode {
   const schedule = useSchedule();
   const { progress } = useProgress();
   const { search, key } = useLocation();
-  const [now] = useState(() => Date.now());
+  const now = useVisitTime();
   const scheduled = useMemo(
     () => reviewOrder(progress, hashes as Record<string, string>, schedule),
     [progress, schedule],
