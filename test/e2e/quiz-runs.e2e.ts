@@ -40,6 +40,14 @@ test("a run that did not load can be fetched again, and starts at its end with r
   expect(await form.getByRole("slider").inputValue()).toBe("100");
 });
 
+test("Check is disabled while a question's run is missing", async ({ page }) => {
+  await page.route(/\/run-/, (route) => route.fulfill({ body: "Sign in to this network" }));
+  const item = items.find(({ kind }) => kind === "command")!;
+  const form = await openQuestion(page, path, item);
+  await expect(form.getByRole("alert")).toContainText("did not load");
+  await expect(form.getByRole("button", { name: "Check", exact: true })).toBeDisabled();
+});
+
 test("a command shows its real output, costs no attempt unless it is judged, and varies in review", async ({
   page,
 }) => {

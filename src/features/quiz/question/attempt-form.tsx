@@ -45,7 +45,8 @@ interface Props {
   readonly decision: Decision;
   /** The situation and the run, or null for a question without them. */
   readonly stage: ReactNode;
-  readonly onSubmit: () => void;
+  /** Undefined while there is nothing that could be checked. */
+  readonly onSubmit: (() => void) | undefined;
   readonly onGiveUp: () => void;
   readonly children: ReactNode;
 }
@@ -70,7 +71,7 @@ export function AttemptForm(props: Props): ReactNode {
       onSubmit={(event) => {
         event.preventDefault();
         if (isPending) decision.skip();
-        else if (state === "ready" || state === "unavailable") props.onSubmit();
+        else if (state === "ready" || state === "unavailable") props.onSubmit?.();
       }}
     >
       <div className="quiz-head">
@@ -127,7 +128,7 @@ function scrollToOutcome(form: HTMLFormElement): void {
   }
 }
 
-function AnswerButtons({ attempt, state, onGiveUp }: Props): ReactNode {
+function AnswerButtons({ attempt, state, onSubmit, onGiveUp }: Props): ReactNode {
   const isLive = useIsHydrated();
   return (
     <p className="quiz-buttons">
@@ -139,7 +140,7 @@ function AnswerButtons({ attempt, state, onGiveUp }: Props): ReactNode {
       >
         {state === "unavailable" ? quizText.later() : quizText.showAnswer()}
       </button>
-      <button type="submit" className="button-main" disabled={state === "incomplete"}>
+      <button type="submit" className="button-main" disabled={state === "incomplete" || onSubmit === undefined}>
         {quizText.check()}
       </button>
     </p>

@@ -24,7 +24,6 @@ export function ChosenAttempt(attempt: AttemptProps): ReactNode {
   const [finding, setFinding] = useState<ItemFinding>();
   const decision = useDecision(hasFailed);
   const submit = (submitted: ItemAnswer): void => {
-    if (isEmptyAnswer(submitted)) return;
     const found = judgeItem(variant, submitted);
     setAnswer(submitted);
     setFinding(found);
@@ -51,7 +50,7 @@ export function ChosenAttempt(attempt: AttemptProps): ReactNode {
       verdict={finding && verdictOn(finding, answer)}
       decision={decision}
       stage={run === undefined ? null : stage}
-      onSubmit={() => submit(answer)}
+      onSubmit={isEmptyAnswer(answer) ? undefined : () => submit(answer)}
       onGiveUp={() => submit(NOT_SURE)}
     >
       {finding === undefined || decision.isPending ? (

@@ -28,10 +28,9 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
   const outcome = outcomes.at(-1);
   const isOver = outcome?.kind === "right" || outcome?.kind === "told";
   const { judge, complete } = useJudge(recorded, (attempt.isCurrent && !isOver) || isRunning);
-  const submit = async (): Promise<void> => {
-    if (recorded === undefined) return;
+  const submit = async (question: RecordedQuestion): Promise<void> => {
     setRunning(true);
-    const judged = await judge(recorded, text);
+    const judged = await judge(question, text);
     setRunning(false);
     setOutcomes([...outcomes, judged]);
     decision.setPending(isPlayed(judged));
@@ -61,17 +60,20 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
     if (hasFailed || outcome?.kind === "failed") return "unavailable";
     return text.trim() === "" || text === recorded?.file?.text ? "incomplete" : "ready";
   };
-  const stage = recorded && (
-    <>
-      {showsOriginal(recorded, outcome) ? <div className="quiz-aside">{quizText.beforeRepair()}</div> : null}
-      <Stage
-        key={outcomes.length}
-        {...arrangeStage(recorded, outcomes)}
-        cluster={isOver ? recorded.cluster : undefined}
-        decision={decision}
-      />
-    </>
-  );
+  const stage =
+    recorded === undefined ? (
+      placeholder
+    ) : (
+      <>
+        {showsOriginal(recorded, outcome) ? <div className="quiz-aside">{quizText.beforeRepair()}</div> : null}
+        <Stage
+          key={outcomes.length}
+          {...arrangeStage(recorded, outcomes)}
+          cluster={isOver ? recorded.cluster : undefined}
+          decision={decision}
+        />
+      </>
+    );
   const Body = isOver && !decision.isPending ? Solved : Unsolved;
   return (
     <AttemptForm
@@ -79,8 +81,8 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
       state={stateOf()}
       verdict={isRunning ? { tone: "plain", text: labText.runningIt() } : outcome && verdictOn(outcome, attempt.words)}
       decision={decision}
-      stage={stage ?? placeholder}
-      onSubmit={() => void submit()}
+      stage={stage}
+      onSubmit={recorded && (() => void submit(recorded))}
       onGiveUp={giveUp}
     >
       <div ref={element}>
