@@ -60,15 +60,25 @@ export function Notices({ card, managed, session }: Props): ReactNode {
   );
 }
 
+interface ReplacedProps extends Pick<Props, "session"> {
+  /** Says whose history it is. */
+  readonly prefix?: string;
+  readonly onRestore?: () => void;
+}
+
 /** The way back after a change at an earlier moment. */
-function ReplacedHistory({ session }: Pick<Props, "session">): ReactNode {
+export function ReplacedHistory({ session, prefix = "", onRestore }: ReplacedProps): ReactNode {
   const text = useSession(session, ({ frame }) => {
     const span = frame?.replaced;
     return span && workbenchText.replaced({ from: formatClock(span.from), to: formatClock(span.to) });
   });
+  const restore = (): void => {
+    session.restoreReplaced();
+    onRestore?.();
+  };
   return text === undefined ? null : (
-    <Notice text={text} action={workbenchText.forgetReplaced()} onAct={() => session.forgetReplaced()}>
-      <button type="button" className="button-text" onClick={() => session.restoreReplaced()}>
+    <Notice text={prefix + text} action={workbenchText.forgetReplaced()} onAct={() => session.forgetReplaced()}>
+      <button type="button" className="button-text" onClick={restore}>
         {workbenchText.restoreReplaced()}
       </button>
     </Notice>

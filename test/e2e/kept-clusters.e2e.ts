@@ -78,6 +78,19 @@ test("a look at the playground's past keeps the later history, and a link leads 
   await enter(branch, list("link"), "link: configmap/kube-root-ca.crt.");
 });
 
+test("a fork's later history can be brought back after a change in its past", async ({ page }) => {
+  await page.goto("/playground/");
+  await page.getByRole("button", { name: "Fork" }).click();
+  const fork = page.locator(".pg-branch").nth(1);
+  await enter(fork, "sleep 0.5; kubectl create configmap late", "configmap/late created");
+  await page.getByRole("slider", { name: "Simulated time" }).fill("0");
+  await expect(page.locator(".wb-past")).toBeVisible();
+  await enter(fork, "kubectl create configmap other", "configmap/other created");
+  await page.locator(".studio-notice", { hasText: "Branch B" }).getByRole("button", { name: "Bring it back" }).click();
+  await expect(page.locator(".wb-past")).toHaveCount(0);
+  await enter(fork, "echo $(kubectl get configmaps -o name).", "configmap/kube-root-ca.crt configmap/late.");
+});
+
 const configMap = (name: string, value: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  value: ${value}\n`;
 

@@ -12,9 +12,10 @@ import { ETCD_CLUSTER, FREE_CLUSTER } from "../../runtime/protocol/free-cluster.
 import { startRemote } from "../../runtime/client/remote.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { playgroundText } from "./text/playground.ts";
+import { separator } from "../../text/join.ts";
 import { useMayMove } from "../../ui/use-motion.ts";
 import { Menu } from "../../workbench/menu.tsx";
-import { OpenInAnotherTab, Notices } from "../../workbench/notices.tsx";
+import { OpenInAnotherTab, Notices, ReplacedHistory } from "../../workbench/notices.tsx";
 import { Starting, useStatus } from "../../workbench/starting.tsx";
 import { StepButtons, TimeControl } from "../../workbench/cluster/time-control.tsx";
 import { type ManagedSession, useManagedSession } from "../../workbench/session/use-managed-session.ts";
@@ -128,6 +129,14 @@ function Running({ card, managed, session }: Props): ReactNode {
         </Menu>
       </div>
       <Notices card={card} managed={managed} session={session} />
+      {fork === undefined ? null : (
+        <ReplacedHistory
+          session={fork.session}
+          prefix={playgroundText.branchB() + separator("colon")}
+          // The fork returns to its latest moment, and the original has the clock.
+          onRestore={() => session.seek(Number.MAX_SAFE_INTEGER)}
+        />
+      )}
       <div className="pg-branches" data-forked={fork !== undefined}>
         {fork === undefined ? <h2 className="visually-hidden">{playgroundText.branchA()}</h2> : null}
         <Branch
