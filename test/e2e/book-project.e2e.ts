@@ -95,7 +95,7 @@ test("files outlast a rewind and a second tab, and a skipped stage offers its ch
   const tab = await context.newPage();
   await tab.goto("/embed/?lab=project/orders");
   const second = await benchOf(tab, "orders");
-  await expect(page.getByText("This project is open in another tab")).toBeVisible();
+  await expect(page.getByText("Another tab has opened or changed this project")).toBeVisible();
   const notice = second.locator(".studio-notice", { hasText: "Your files have not solved stage 1" });
   await notice.getByRole("button", { name: "Compare" }).click();
   await second.getByRole("button", { name: "Save mine and use these" }).click();

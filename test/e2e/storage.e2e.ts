@@ -54,13 +54,13 @@ test("a second tab takes the lab over with its files and cluster, and can hand i
   await type(first, "kubectl create configmap shared");
   await waitForPrompt(first);
   const second = await openLab(await context.newPage(), firstChapter, id);
-  await expect(first.getByText("This task is open in another tab")).toBeVisible();
+  await expect(first.getByText("Another tab has opened or changed this task")).toBeVisible();
   await expect(second.getByLabel("pods.yaml", { exact: true })).toHaveValue("# first tab\n");
   await expect(screenOf(second)).toContainText("configmap/shared created");
   await write(second, "pods.yaml", "# second tab\n");
   await first.getByRole("button", { name: "Continue in this tab" }).click();
   await expect(first.getByLabel("pods.yaml", { exact: true })).toHaveValue("# second tab\n");
-  await expect(second.getByText("This task is open in another tab")).toBeVisible();
+  await expect(second.getByText("Another tab has opened or changed this task")).toBeVisible();
 });
 
 test("full storage is reported in the lab, which offers the work as a file @ci", async ({ page }) => {

@@ -67,9 +67,9 @@ dismiss:
   linted: fqz8h8
   text: 知道了
 elsewhere:
-  source: 9wiw4s
-  linted: jqc8fk
-  text: 本任务已在另一个标签页中打开。为避免两边的作答互相覆盖，这里已暂停。
+  source: j3064t
+  linted: w6qa94
+  text: 另一个标签页已打开或改动了本任务。为避免两边的作答互相覆盖，这里已暂停。
 continueHere:
   source: zln901
   linted: cft7uw
@@ -119,6 +119,6 @@ stageUpdated:
   linted: 9mskmg
   text: 本阶段已更新。你的文件和之前的成绩都已保留。
 projectElsewhere:
-  source: 7mc9mp
-  linted: e9t2kf
-  text: 这个项目已在另一个标签页中打开。各阶段共用你的文件，所以这里已暂停。
+  source: 4qx6av
+  linted: 2wb68c
+  text: 另一个标签页已打开或改动了这个项目。各阶段共用你的文件，所以这里已暂停。

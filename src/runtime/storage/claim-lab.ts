@@ -1,3 +1,5 @@
+import { clearBookmarks } from "./bookmark.ts";
+
 const EVERY_LAB = "workbook.labs";
 
 /**
@@ -14,11 +16,14 @@ export function claimLab(lab: string, onLost: () => void): () => void {
   });
   channel.postMessage(claim);
   const common = new BroadcastChannel(EVERY_LAB);
-  common.addEventListener("message", onLost);
+  common.addEventListener("message", () => {
+    clearBookmarks();
+    onLost();
+  });
   return () => [channel, common].forEach((one) => one.close());
 }
 
-/** Every tab loses its claims. */
+/** Every tab loses its claims, and with them its bookmarks, which no other tab can reach. */
 export function revokeClaims(): void {
   const common = new BroadcastChannel(EVERY_LAB);
   common.postMessage("revoked");

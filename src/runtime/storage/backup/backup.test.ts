@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Backup, writeBackup } from "./backup-file.ts";
 import { readBackup } from "./read-backup.ts";
 import { collectBackup, deleteAllWork, importBackup, openOtherCopy } from "./backup.ts";
+import { NO_BOOKMARK, readBookmark, storeBookmark } from "../bookmark.ts";
 import { claimLab } from "../claim-lab.ts";
 import { finishAttempt, newAttempt, withWork } from "../work/exam-attempt.ts";
 import { newIncident } from "../work/incident-attempt.ts";
@@ -156,6 +157,24 @@ test("Delete all pauses a tab whose work is not stored yet", async () => {
   deleteAllWork();
   await vi.waitFor(() => expect(onLost).toHaveBeenCalled());
   withdraw();
+});
+
+test("Delete all reaches the bookmarks of a tab that runs a lab", async () => {
+  const lab = { id: LAB, version: 1 };
+  const tab = new Map<string, string>();
+  const { promise: lost, resolve } = Promise.withResolvers<void>();
+  const withdraw = claimLab(LAB, resolve);
+  deleteAllWork();
+  // From here on, this is the other tab.
+  vi.stubGlobal("sessionStorage", {
+    getItem: (key: string) => tab.get(key),
+    setItem: (key: string, text: string) => tab.set(key, text),
+    removeItem: (key: string) => tab.delete(key),
+  });
+  storeBookmark(lab, { skipped: ["first"], drafts: {} });
+  await lost;
+  withdraw();
+  expect(readBookmark(lab)).toBe(NO_BOOKMARK);
 });
 
 test("an import leaves a paper of a newer release in place", async () => {
