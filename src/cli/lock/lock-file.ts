@@ -32,9 +32,9 @@ export interface Lock extends Policy {
   readonly labs: Readonly<Record<string, unknown>>;
   /** The pins of required labs that have left the book. The file has them in `labs`. */
   readonly retired: Readonly<Record<string, unknown>>;
-  /** The rule for points when the file was first written. Absent up to release 0.10.0. */
+  /** The rule for points when the file was first written. Older files lack it. */
   readonly scoring?: number;
-  /** Settings up to release 0.10.0. They affect no grade, and only tell which scores have fallen since. */
+  /** Settings of older files. They affect no grade, and only tell which scores have fallen since. */
   readonly zeroUntouched?: unknown;
   readonly zeroUntilGoal?: unknown;
   /** For each exercise that `workbook lock` has updated, the hash of the version that the class was given. */

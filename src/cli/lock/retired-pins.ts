@@ -1,4 +1,4 @@
-// Lock files may pin labs that have left the book, and up to release 0.10.0 they called some of those optional.
+// Lock files may pin labs that have left the book, and older ones call some of those optional.
 import { isRetired } from "@workbook/labs";
 
 type ById<Value> = Readonly<Record<string, Value>>;

@@ -17,7 +17,7 @@ export interface ProgressStore {
   dropDamaged(): void;
   /** Takes over what another tab has stored or deleted. */
   reread(): void;
-  /** Stores the work that an earlier release has left, which `state` shows from the start. It loads code only if there is any. */
+  /** Stores the work that was found in an older format, which `state` shows from the start. It loads code only if there is any. */
   upgrade(): Promise<void>;
 }
 

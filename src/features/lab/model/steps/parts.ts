@@ -29,10 +29,7 @@ export function openColumnsOf(table: TableQuestion, row: string): readonly Colum
   return table.columns.filter(({ id }) => givenIn(table, row, id) === undefined);
 }
 
-/**
- * Returns the stored answer to a part, if it is complete. Earlier releases also stored "not sure", and rows that were
- * half filled in.
- */
+/** Returns the stored answer to a part, unless it is "not sure" or has rows that are half filled in. */
 export function findCompleteAnswer(answers: Submission["answers"], part: QuestionPart): Answer | undefined {
   const stored = findStoredAnswer(answers, part);
   return isComplete(part, stored) ? stored : undefined;
