@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { ViewResult, Session } from "../../runtime/protocol/session.ts";
+import type { ViewResult, Session, SessionFrame } from "../../runtime/protocol/session.ts";
 
 const PAUSE_MILLIS = 100;
 
@@ -31,11 +31,11 @@ export function useViewData(
       status.isBusy = true;
       while (status.isStale && !status.isOver) {
         status.isStale = false;
-        const ended = session.state().frame?.ended;
+        const { frame } = session.state();
         const next = await request();
         if (!status.isOver)
           setResult((last) => (last?.kind === "data" && next.kind === "data" && last.json === next.json ? last : next));
-        await pause(session, ended, next.kind === "data" ? pauseMillis + 4 * next.millis : RETRY_MILLIS);
+        await pause(session, frame, next.kind === "data" ? pauseMillis + 4 * next.millis : RETRY_MILLIS);
       }
       status.isBusy = false;
     };
@@ -49,16 +49,19 @@ export function useViewData(
   return result;
 }
 
-/** It is cut short once the count of ended commands has changed, because the learner is waiting for their effect. */
-function pause(session: Session, ended: number | undefined, millis: number): Promise<void> {
-  const hasCommandEnded = (): boolean => session.state().frame?.ended !== ended;
+/** It is cut short once a command has ended or was taken back, because the learner is waiting for the effect. */
+function pause(session: Session, before: SessionFrame | undefined, millis: number): Promise<void> {
+  const isAwaited = (): boolean => {
+    const { frame } = session.state();
+    return frame?.ended !== before?.ended || (frame?.commands.length ?? 0) < (before?.commands.length ?? 0);
+  };
   return new Promise((resolve) => {
     const finish = (): void => {
       clearTimeout(timer);
       unsubscribe();
       resolve();
     };
-    const timer = setTimeout(finish, hasCommandEnded() ? 0 : millis);
-    const unsubscribe = session.subscribe(() => (hasCommandEnded() ? finish() : undefined));
+    const timer = setTimeout(finish, isAwaited() ? 0 : millis);
+    const unsubscribe = session.subscribe(() => (isAwaited() ? finish() : undefined));
   });
 }
