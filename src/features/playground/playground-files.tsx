@@ -6,7 +6,7 @@ import { Files } from "../../workbench/editor/files.tsx";
 import { FILE_LENGTH_MAX } from "../../workbench/editor/size-limit.tsx";
 import { ChooseFiles } from "../../workbench/files/choose-files.tsx";
 import { sourcesIn } from "../../workbench/files/sources.ts";
-import { syncLabFiles, useFiles } from "../../workbench/session/use-files.ts";
+import { syncPlaygroundFiles, useFiles } from "../../workbench/session/use-files.ts";
 import { useSession } from "../../workbench/session/use-session.ts";
 import { skippedByApply } from "../../workbench/files/incoming-files.ts";
 import { useFileActions } from "./use-file-actions.ts";
@@ -24,7 +24,7 @@ const TABS_MAX = 8;
 
 /** The editor, with ways to add, rename and delete files. The files are part of the cluster, so they are stored, shared and forked with it. */
 export function PlaygroundFiles({ card, session, onApply }: Props): ReactNode {
-  const sync = useMemo(() => syncLabFiles(session), [session]);
+  const sync = useMemo(() => syncPlaygroundFiles(session), [session]);
   const saved = useFiles(sync);
   const { write } = sync;
   const unsaved = useSession(session, (state) => state.frame?.unsavedFiles);
