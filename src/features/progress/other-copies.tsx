@@ -42,7 +42,8 @@ export function OtherCopies({ onOpen }: Props): ReactNode {
   );
 }
 
-const DATE_AND_TIME: Intl.DateTimeFormatOptions = { dateStyle: "medium", timeStyle: "short" };
+/** With seconds, because only the time tells two copies of one lab apart. */
+const DATE_AND_TIME: Intl.DateTimeFormatOptions = { dateStyle: "medium", timeStyle: "medium" };
 
 function titleOf({ id, paper, cluster }: WorkCopy): string {
   if (id === FREE_CLUSTER) return progressText.playground();
