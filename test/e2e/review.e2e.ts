@@ -4,7 +4,7 @@ import { noProgress } from "../../src/runtime/storage/progress.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
 import { addInitScript } from "./support/init-script.ts";
-import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
+import { axe, AXE, axeInDark, confirmQuestion, expect, test } from "./support/page.ts";
 import { openQuestion, pages, questionsOn, storedProgress } from "./support/quiz.ts";
 import { OWN_CLOCK } from "./support/warm-profile.ts";
 
@@ -97,4 +97,20 @@ test("a review that stays open overnight counts what has become due", OWN_CLOCK,
   await page.dispatchEvent("body", "visibilitychange");
   await expect.soft(page.locator(".progress-link")).toContainText("Reviews due 1");
   await expect(page.locator(`[data-item="${sure!.id}"]`)).toBeVisible();
+});
+
+test("Delete all in another tab takes back the verdicts of a quiz and a round", async ({ page, context }) => {
+  const { path } = pages.find(({ id }) => id === "probes")!;
+  await openQuestion(page, path, questionsOn("probes")[0]!.item);
+  await page.locator("[data-current] .quiz-buttons .button-text").click();
+  await expect(page.locator(".quiz-bar[data-verdict]")).toHaveCount(1);
+  const review = await context.newPage();
+  await review.goto("/review/");
+  await expect(review.locator(".quiz-bar")).toBeVisible();
+  const other = await context.newPage();
+  await other.goto("/progress/");
+  await other.getByRole("button", { name: "Delete all" }).click();
+  await confirmQuestion(other);
+  await expect(page.locator(".quiz-bar[data-verdict]")).toHaveCount(0);
+  await expect(review.locator(".quiz-bar")).toHaveCount(0);
 });

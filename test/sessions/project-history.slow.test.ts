@@ -493,7 +493,7 @@ test("unreadable files are kept, and a damaged export is refused", async () => {
   const text = (await exported()).replace('"unreadable.txt": 0', '"unreadable.txt": 1');
   expect(readBackup(text).why).toContain("projects[0]");
   deleteAllWork();
-  expect([...browser.local]).toEqual([]);
+  expect([...browser.local.keys()]).toEqual(["workbook.deleted"]);
 });
 
 test("a download has hidden files, notes and the first files, and can be read again in any stage", async () => {

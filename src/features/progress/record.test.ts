@@ -207,7 +207,8 @@ const ACTIONS = {
     fc.constant(0),
     () => {
       deleteAllWork();
-      expect([createProgressStore(localStorage).state().progress, browser]).toEqual([noProgress, newBrowser()]);
+      expect(createProgressStore(localStorage).state().progress).toEqual(noProgress);
+      expect([...browser.local.keys(), ...browser.database.keys()]).toEqual(["workbook.deleted"]);
     },
   ],
 };

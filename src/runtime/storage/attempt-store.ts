@@ -1,4 +1,5 @@
 import { requestPersistence } from "./persistence.ts";
+import { deletionMark } from "./deletion-mark.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { isRecord } from "../protocol/record.ts";
 import { storeMakingRoom } from "./storage-room.ts";
@@ -59,39 +60,45 @@ export function createAttemptStore<Attempt extends StoredAttempt>(
   const { prefix, merge, trim, storePart } = format;
   const cache = new Map<string, { readonly text: string; readonly value: Attempt | DamagedAttempt }>();
   /** For each attempt that was refused, the text that the storage had instead. */
-  const unsaved = new Map<string, string | undefined>();
+  const refused = new Map<string, string | undefined>();
+  let mark: string | undefined;
+  const unsaved = (): typeof refused => {
+    if (refused.size > 0 && mark !== deletionMark()) refused.clear();
+    return refused;
+  };
   const storedText = (id: string): string | undefined =>
     ignoreErrors(() => localStorage.getItem(prefix + id)) ?? undefined;
   const unsavedText = (id: string): string | undefined => {
     const text = storedText(id);
     const own = ifReadable(cache.get(id)?.value);
-    const other = text === unsaved.get(id) ? undefined : ifReadable(read<Attempt>(text ?? "", id, format));
-    unsaved.set(id, text);
+    const other = text === refused.get(id) ? undefined : ifReadable(read<Attempt>(text ?? "", id, format));
+    refused.set(id, text);
     return merge && own && other ? JSON.stringify(merge(own, other)) : cache.get(id)?.text;
   };
   const listeners = new Set<() => void>();
   const notify = (): void => listeners.forEach((listener) => listener());
   const find = (id: string): Attempt | DamagedAttempt | undefined => {
-    const text = unsaved.has(id) ? unsavedText(id) : storedText(id);
+    const text = unsaved().has(id) ? unsavedText(id) : storedText(id);
     if (typeof text !== "string") return undefined;
     if (cache.get(id)?.text !== text) cache.set(id, { text, value: read<Attempt>(text, id, format) });
     return cache.get(id)?.value;
   };
-  const ids = (): readonly string[] => [...new Set([...storedIds(prefix), ...unsaved.keys()])];
+  const ids = (): readonly string[] => [...new Set([...storedIds(prefix), ...unsaved().keys()])];
   const restore = (attempt: Attempt): void => {
     const value = trim?.(attempt) ?? attempt;
     const text = JSON.stringify(value);
     cache.set(value.id, { text, value });
     const fits = ignoreErrors(() => storeMakingRoom(localStorage, prefix + value.id, text));
     if (fits === false) storePart?.(value);
-    if (fits === true) unsaved.delete(value.id);
-    else unsaved.set(value.id, storedText(value.id));
+    if (fits === true) unsaved().delete(value.id);
+    else unsaved().set(value.id, storedText(value.id));
+    mark = deletionMark();
     requestPersistence();
     notify();
   };
   const put = (attempt: Attempt): void => restore({ ...attempt, savedAt: Date.now() });
   const remove = (id: string): void => {
-    unsaved.delete(id);
+    refused.delete(id);
     ignoreErrors(() => localStorage.removeItem(prefix + id));
     notify();
   };
@@ -111,7 +118,7 @@ export function createAttemptStore<Attempt extends StoredAttempt>(
       if (attempt !== undefined) put(edit(attempt));
     },
     clear: () => ids().forEach(remove),
-    isUnsaved: (id) => unsaved.has(id),
+    isUnsaved: (id) => unsaved().has(id),
     subscribe: (listener) => {
       listeners.add(listener);
       addEventListener("storage", listener);

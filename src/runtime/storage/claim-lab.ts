@@ -1,5 +1,3 @@
-import { clearBookmarks } from "./bookmark.ts";
-
 const EVERY_LAB = "workbook.labs";
 
 /**
@@ -16,14 +14,11 @@ export function claimLab(lab: string, onLost: () => void): () => void {
   });
   channel.postMessage(claim);
   const common = new BroadcastChannel(EVERY_LAB);
-  common.addEventListener("message", () => {
-    clearBookmarks();
-    onLost();
-  });
+  common.addEventListener("message", onLost);
   return () => [channel, common].forEach((one) => one.close());
 }
 
-/** Every tab loses its claims, and with them its bookmarks, which no other tab can reach. */
+/** Every tab loses its claims. */
 export function revokeClaims(): void {
   const common = new BroadcastChannel(EVERY_LAB);
   common.postMessage("revoked");

@@ -1,4 +1,5 @@
 import { requestPersistence } from "./persistence.ts";
+import { DELETION_KEY, deletionMark } from "./deletion-mark.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { isSameWork, mergeProgress, noProgress, type Progress } from "./progress.ts";
 import { readProgress } from "./read-progress.ts";
@@ -12,6 +13,8 @@ export interface ProgressStore {
   readonly subscribe: (listener: () => void) => () => void;
   update(change: (progress: Progress) => Progress): void;
   clear(): void;
+  /** How often this page has seen the progress deleted, here or in another tab. */
+  deletions(): number;
   /** Stored text that could not be read, kept for export. */
   damaged(): string | undefined;
   dropDamaged(): void;
@@ -39,28 +42,11 @@ export function progressStore(): ProgressStore {
   return store;
 }
 
-/** A store that starts empty, and lasts as long as the page. */
-export function createMemoryStore(): Pick<ProgressStore, "state" | "subscribe" | "update"> {
-  let state: ProgressState = { progress: noProgress, storageError: undefined };
-  const listeners = new Set<() => void>();
-  return {
-    state: () => state,
-    subscribe: (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    update: (edit) => {
-      state = { ...state, progress: edit(state.progress) };
-      for (const listener of listeners) listener();
-    },
-  };
-}
-
 function syncAcrossTabs(target: ProgressStore): ProgressStore {
   // If its code cannot be loaded, the next page tries again.
   const upgrade = (): void => void target.upgrade().catch(() => undefined);
   globalThis.addEventListener("storage", ({ key }) => {
-    if (key !== PROGRESS_KEY && key !== OLD_KEY && key !== null) return;
+    if (![PROGRESS_KEY, OLD_KEY, DELETION_KEY, null].includes(key)) return;
     target.reread();
     upgrade();
   });
@@ -78,13 +64,21 @@ function browserStorage(): WorkStorage | undefined {
 
 export function createProgressStore(storage: WorkStorage | undefined): ProgressStore {
   let state = load(storage);
+  let mark = deletionMark(storage);
   let deletions = 0;
   const listeners = new Set<() => void>();
   const change = (next: ProgressState): void => {
     state = next;
     for (const listener of listeners) listener();
   };
+  const dropDeleted = (): void => {
+    if (mark === deletionMark(storage)) return;
+    mark = deletionMark(storage);
+    deletions += 1;
+    state = load(storage);
+  };
   const update: ProgressStore["update"] = (edit) => {
+    dropDeleted();
     // Another tab may have stored something meanwhile.
     const latest = mergeProgress(load(storage).progress, state.progress);
     const progress = edit(latest);
@@ -100,10 +94,14 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     update,
     clear: () => {
       for (const key of [OLD_KEY, MERGED_KEY, PROGRESS_KEY, DAMAGED_KEY]) ignoreErrors(() => storage?.removeItem(key));
+      ignoreErrors(() => storage?.setItem(DELETION_KEY, String(Math.random())));
+      mark = deletionMark(storage);
       deletions += 1;
       change({ progress: noProgress, storageError: storage === undefined ? "denied" : undefined });
     },
+    deletions: () => deletions,
     reread: () => {
+      dropDeleted();
       const stored = load(storage);
       // Changes that could not be stored exist only here, so another tab's write must not replace them.
       change(isUnsaved(state) ? { ...state, progress: mergeProgress(stored.progress, state.progress) } : stored);

@@ -6,7 +6,8 @@ import { NO_BOOKMARK, readBookmark, storeBookmark } from "../../runtime/storage/
 import { claimLab } from "../../runtime/storage/claim-lab.ts";
 import { readLastFailure, storeLastFailure } from "../../runtime/storage/last-failure.ts";
 import { type MomentStore, momentStore } from "../../runtime/storage/moment-store.ts";
-import { createMemoryStore, type ProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
+import { type ProgressState, type ProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
+import { noProgress } from "../../runtime/storage/progress.ts";
 import type { Project } from "../../runtime/storage/work/project-format.ts";
 import { newProject } from "../../runtime/storage/work/project-history.ts";
 import { readProject, startOf, writeProject } from "../files/stage-files.ts";
@@ -56,6 +57,23 @@ export function guestWorkStore(card: BenchCard, { answers }: Moment): WorkStore 
     readBookmark: () => NO_BOOKMARK,
     storeBookmark: doNothing,
     claimLab: () => doNothing,
+  };
+}
+
+/** A store that starts empty, and lasts as long as the page. */
+function createMemoryStore(): WorkStore["progress"] {
+  let state: ProgressState = { progress: noProgress, storageError: undefined };
+  const listeners = new Set<() => void>();
+  return {
+    state: () => state,
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    update: (edit) => {
+      state = { ...state, progress: edit(state.progress) };
+      for (const listener of listeners) listener();
+    },
   };
 }
 

@@ -9,6 +9,7 @@ import { currentPageOf } from "../../../ui/contents/contents.ts";
 import { course } from "../../../ui/contents/course.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { useVisitTime } from "../../../ui/use-visit-time.ts";
+import { useDeletions } from "../use-deletions.ts";
 import { CramChoice } from "./cram-choice.tsx";
 import { DeckRounds } from "./deck-rounds.tsx";
 import { cramDeck, dueDeck, interviewDeck, withTickedQuestions } from "./decks.ts";
@@ -21,6 +22,7 @@ export function Queue(): ReactNode {
   const schedule = useSchedule();
   const { progress } = useProgress();
   const { search, key } = useLocation();
+  const deletions = useDeletions();
   const now = useVisitTime();
   const scheduled = useMemo(
     () => reviewOrder(progress, hashes as Record<string, string>, schedule),
@@ -46,7 +48,7 @@ export function Queue(): ReactNode {
     </div>
   );
   return (
-    <div key={key} className="review-queue">
+    <div key={`${key} ${deletions}`} className="review-queue">
       {problems.map((problem) => (
         <p key={problem} className="quiz-notice" role="alert">
           {problem}

@@ -6,8 +6,9 @@ import { collectBackup, deleteAllWork, importBackup, openOtherCopy } from "./bac
 import { NO_BOOKMARK, readBookmark, storeBookmark } from "../bookmark.ts";
 import { claimLab } from "../claim-lab.ts";
 import { finishAttempt, newAttempt, withWork } from "../work/exam-attempt.ts";
-import { newIncident } from "../work/incident-attempt.ts";
+import { incidentStore, newIncident } from "../work/incident-attempt.ts";
 import { MOMENT_SCHEMA } from "../../protocol/moment.ts";
+import { createProgressStore } from "../progress-store.ts";
 import { noProgress } from "../progress.ts";
 
 const LAB = "backup/lab";
@@ -159,22 +160,60 @@ test("Delete all pauses a tab whose work is not stored yet", async () => {
   withdraw();
 });
 
-test("Delete all reaches the bookmarks of a tab that runs a lab", async () => {
-  const lab = { id: LAB, version: 1 };
-  const tab = new Map<string, string>();
-  const { promise: lost, resolve } = Promise.withResolvers<void>();
-  const withdraw = claimLab(LAB, resolve);
-  deleteAllWork();
-  // From here on, this is the other tab.
-  vi.stubGlobal("sessionStorage", {
-    getItem: (key: string) => tab.get(key),
-    setItem: (key: string, text: string) => tab.set(key, text),
-    removeItem: (key: string) => tab.delete(key),
+describe("Delete all reaches what another tab has", () => {
+  function newStorage() {
+    const texts = new Map<string, string>();
+    return {
+      isFull: false,
+      getItem: (key: string) => texts.get(key) ?? null,
+      removeItem: (key: string) => texts.delete(key),
+      setItem(key: string, text: string) {
+        if (this.isFull) throw new DOMException("full", "QuotaExceededError");
+        texts.set(key, text);
+      },
+    };
+  }
+
+  beforeEach(() => {
+    for (const name of ["localStorage", "sessionStorage"]) vi.stubGlobal(name, newStorage());
   });
-  storeBookmark(lab, { skipped: ["first"], drafts: {} });
-  await lost;
-  withdraw();
-  expect(readBookmark(lab)).toBe(NO_BOOKMARK);
+
+  /** The deleting tab has stores of its own, and only `localStorage` in common with this one. */
+  function deleteElsewhere() {
+    localStorage.isFull = false;
+    createProgressStore(localStorage).clear();
+  }
+
+  test("in its bookmarks, although it runs no lab", () => {
+    const lab = { id: LAB, version: 1 };
+    for (const step of ["first", "second"]) {
+      storeBookmark(lab, { skipped: [step], drafts: {} });
+      expect(readBookmark(lab).skipped).toEqual([step]);
+      deleteElsewhere();
+      expect(readBookmark(lab)).toBe(NO_BOOKMARK);
+    }
+  });
+
+  test.each([
+    ["is told, and could not store it", true, (store) => store.reread()],
+    ["has slept, and writes again", false, (store) => store.update((progress) => progress)],
+  ])("in its record, if it %s", (_, isFull, wake) => {
+    const store = createProgressStore(localStorage);
+    localStorage.isFull = isFull;
+    store.update((progress) => ({ ...progress, labs: backupOf(["ls"], 1).labs }));
+    deleteElsewhere();
+    wake(store);
+    expect(store.state().progress.labs).toEqual({});
+    expect([store.state().storageError, store.deletions()]).toEqual([undefined, 1]);
+  });
+
+  test("in an attempt that it could not store", () => {
+    localStorage.isFull = true;
+    incidentStore.put(incident);
+    expect(incidentStore.list()).toHaveLength(1);
+    deleteElsewhere();
+    expect(incidentStore.list()).toEqual([]);
+  });
 });
 
 test("an import leaves a paper of a newer release in place", async () => {

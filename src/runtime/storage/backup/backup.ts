@@ -59,7 +59,6 @@ export function deleteAllWork(): void {
   // A tab that is still running would store its work again.
   revokeClaims();
   clearPlace();
-  progressStore().clear();
   momentStore().clear();
   storeLastFailure(undefined);
   clearBookmarks();
@@ -69,6 +68,8 @@ export function deleteAllWork(): void {
   incidentStore.clear();
   otherCopyStore.clear();
   projectStore.clear();
+  // This comes last, because the mark that it leaves for other tabs needs room.
+  progressStore().clear();
 }
 
 export interface ImportResult {
