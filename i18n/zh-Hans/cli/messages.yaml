@@ -1125,6 +1125,10 @@ invalidMaximum:
   source: gwkkoe
   linted: fuyotp
   text: 应为满分值，实际是“{text}”
+importIsPartial:
+  source: 2vg56t
+  linted: qugwl2
+  text: 供 Canvas 或 Moodle 导入的文件记录整份作业的成绩，但 --lab 没有包含 {ids}。请去掉 --lab，并用 --weight ID=0 指定不计分的部分
 importNeedsLock:
   source: y0qg95
   linted: 13gz3u

@@ -82,12 +82,12 @@ return-feedback:
 
     `--moodle-comments` 会把同样的文本写入 Moodle 导入文件的 `Feedback comments` 列。它会替换上一次导入的反馈，并保留你写在前后的评语。你修改过的反馈会保留，新反馈接在后面。
 import-into-canvas-or-moodle:
-  source: 6hjczo
-  linted: adj6v4
+  source: 5srgjq
+  linted: 3oveo3
   text: |-
     ## 导入 Canvas 或 Moodle
 
-    用 `--roster` 指定从学习管理系统（LMS）导出的文件，再给上面的命令加上对应的报告格式，此时必须带 `--locked`。报告会写出每位学员的总分，并按导出文件中这份作业的满分折算。
+    用 `--roster` 指定从学习管理系统（LMS）导出的文件，再给上面的命令加上对应的报告格式，此时必须带 `--locked`。报告会写出每位学员的总分，并按导出文件中这份作业的满分折算。因此，如果 `--lab` 只指定了作业的一部分，命令会拒绝执行。
 
     | LMS | 名单 | 选项 | 上传方式 |
     | --- | --- | --- | --- |

@@ -27,6 +27,7 @@ interface Demands extends Pick<CollectionRules, "required" | "isPinned"> {
 export function resolveAssignment({ learners, isClass }: Cohort, options: GradeOptions, terminal: Terminal): Demands {
   const { lockFile, labIds } = options;
   const lock = lockFile?.lock;
+  refusePartialImport(options);
   const assigned = (id: string): Exercise =>
     lockFile === undefined ? exerciseNamed(id) : assignedExercise(id, lockFile.lock, lockFile.path);
   const staged = withAssignedStages(learners, wantedIds(learners, lock, options));
@@ -50,6 +51,13 @@ export function resolveAssignment({ learners, isClass }: Cohort, options: GradeO
   if (absent.length > 0) terminal.error(`workbook: ${notHandedOut(absent, options)}\n`);
   const notices = retired === undefined ? accepted : [...accepted, retired];
   return { notices, everyone, required, isPinned: lock !== undefined };
+}
+
+/** A file for Canvas or Moodle is scaled to the assignment's maximum, so a part would become the whole grade. */
+function refusePartialImport({ lockFile, labIds, reports }: GradeOptions): void {
+  const leftOut = Object.keys(lockFile?.lock.labs ?? {}).filter((id) => labIds.length > 0 && !labIds.includes(id));
+  if (leftOut.length > 0 && reports.some(({ isImported }) => isImported === true))
+    throw new InvalidInput(cliText.importIsPartial({ ids: joinList(leftOut) }));
 }
 
 function describeRetiredWork(learners: readonly Learner[]): string | undefined {

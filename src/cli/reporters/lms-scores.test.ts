@@ -97,6 +97,14 @@ test("zeros and lower grades each need their option, and unread work gets neithe
   });
 });
 
+test.each(["canvas", "moodle"] as const)("%s never gets a part of the work as the whole grade", async (system) => {
+  const grade = await classOf(system);
+  const refusal = { code: 2, grades: {}, error: expect.stringMatching(`--lab leaves out ${SECOND}.*--weight`) };
+  expect(await grade(`${LOCKED} --lab ${FIRST}`)).toEqual(refusal);
+  expect((await grade(`${LOCKED} --lab ${FIRST},${SECOND}`)).grades).toEqual(GRADED);
+  expect((await grade(`${LOCKED} --weight ${SECOND}=0`)).grades).toMatchObject({ half: 10, idle: 0 });
+});
+
 test.each(["canvas", "moodle"] as const)("%s requires --locked", async (system) => {
   expect(await (await classOf(system))("")).toEqual({
     code: 2,
