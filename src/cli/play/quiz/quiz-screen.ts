@@ -8,7 +8,7 @@ import { edit } from "../../kubectl/editor.ts";
 import { printable } from "../../output/printable.ts";
 import { EXIT, type Terminal } from "../../terminal.ts";
 import { playText, reportText } from "../../text.ts";
-import type { Course, CourseQuiz } from "../course.ts";
+import type { Course, CourseQuiz, QuizWork } from "../course.ts";
 import { preferredEditor } from "../editor.ts";
 import { pause } from "../keys.ts";
 import { render } from "../markdown.ts";
@@ -83,7 +83,7 @@ export class QuizScreen {
     if (graded === undefined || graded.check.passed) return undefined;
     this.draw(graded);
     for (;;) {
-      const line = await this.readLine();
+      const line = await this.readLine(graded.work);
       const command = commandIn(line);
       if (command === "list") return "list";
       if (command === "next") return undefined;
@@ -168,13 +168,13 @@ export class QuizScreen {
     return edited.text.replace(BYTE_ORDER_MARK, "").replaceAll("\r\n", "\n");
   }
 
-  /** Reads a line at the prompt. Undefined if the learner saves the file in an editor first. Quitting throws `Quit`. */
-  private async readLine(): Promise<string | undefined> {
+  /** Reads a line at the prompt. Undefined as soon as the file differs from what is `shown`. Quitting throws `Quit`. */
+  private async readLine(shown?: QuizWork): Promise<string | undefined> {
     const prompt = createInterface({ input: process.stdin, output: process.stdout, prompt: "> " });
     let stopWatching: (() => void) | undefined;
     try {
       return await new Promise<string | undefined>((resolve, reject) => {
-        stopWatching = watchQuiz(this.quiz, () => resolve(undefined));
+        stopWatching = watchQuiz(this.quiz, () => resolve(undefined), shown);
         prompt.on("SIGINT", () => reject(new Quit(INTERRUPTED))).on("close", () => reject(new Quit(EXIT.passed)));
         prompt.on("line", (line) => (commandIn(line) === "quit" ? reject(new Quit(EXIT.passed)) : resolve(line)));
         prompt.prompt();
