@@ -112,8 +112,8 @@ write-a-series:
 
     最后一关带有 `finale: true`，没有这些辅助。标题应该点出问题，因为上一关通过后，会用它来预告下一关。[其他字段](lab-reference.md#levels)见参考文档。
 change-a-lab-that-is-assigned:
-  source: 66yz7a
-  linted: hy9cdy
+  source: 8etwnt
+  linted: 1piiuo
   text: |-
     ## 修改已布置的实验
 
@@ -122,6 +122,8 @@ change-a-lab-that-is-assigned:
     [[1]]
 
     修改措辞后也要运行这条命令，因为它会更新 `week-1/.labs` 中该实验的拷贝。学员的 `task.md` 和 `hints.md` 仍保持发放时的内容。
+
+    如果学员在页面中做实验，修改检查项时还要提高 `lab.yaml` 中的 `version`。页面按这个版本号保存每个结果，不提高的话，旧的结果会显示为当前的结果。
 add-a-lab-to-the-book:
   source: sews6b
   linted: 87flg0
