@@ -15,6 +15,7 @@ import { noProgress } from "../../src/runtime/storage/progress.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { createSchedule } from "../../src/runtime/storage/work/review-queue.ts";
 import { runWhileUsed } from "../../src/features/incident/run-while-used.ts";
+import { PART_NOT_LOADED } from "../../src/runtime/protocol/load-failure.ts";
 import { createStore } from "../../src/runtime/client/store.ts";
 
 const sheet = {
@@ -174,6 +175,49 @@ test("a sitting stores its work, returns to its host and its editor, and counts 
   expect(stored()).toMatchObject({
     isFinished: true,
     tasks: [{}, { commands: ["ls", "pwd"], moment: null, millis: 2000 }],
+  });
+});
+
+test("a sitting stores each edit at once, because another tab may take the paper over", () => {
+  examStore.put(fresh);
+  const session = fakeSession();
+  const sitting = startSitting(sheet, fresh, () => session);
+  session.post({ editing: { line: "vi a", path: "a", text: "" } });
+  sitting.drafts.set({ text: "typed last", written: "" });
+  sitting.stop();
+  expect(JSON.parse(texts.get(KEY)).draft).toMatchObject({ text: "typed last" });
+});
+
+describe("a pending command, while the terminal is opening", () => {
+  const pending = [{ line: "vi a", edited: "text" }];
+  const open = () => {
+    const session = fakeSession();
+    const attempt = { ...fresh, login: 2, pending };
+    examStore.put(attempt);
+    return { session, sitting: startSitting(sheet, attempt, () => session) };
+  };
+
+  test.each([
+    ["stays if the learner leaves", undefined, pending],
+    ["stays if a file fails to load", PART_NOT_LOADED, pending],
+    ["is dropped if it stops the simulation", "out of memory", []],
+  ])("%s", (_, message, kept) => {
+    const { session, sitting } = open();
+    if (message !== undefined) session.dispatch({ kind: "failed", message });
+    sitting.save();
+    sitting.stop();
+    expect(JSON.parse(texts.get(KEY)).pending).toEqual(kept);
+  });
+
+  test("is graded if the learner finishes", async () => {
+    const { session, sitting } = open();
+    session.work = () => Promise.resolve([null, { moment, commands: ["echo text > a"] }]);
+    await sitting.finish();
+    sitting.stop();
+    expect(JSON.parse(texts.get(KEY))).toMatchObject({
+      isFinished: true,
+      tasks: [{}, { commands: ["echo text > a"] }],
+    });
   });
 });
 

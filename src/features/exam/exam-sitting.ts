@@ -12,6 +12,7 @@ import {
 } from "../../runtime/storage/work/exam-attempt.ts";
 import { restoreExam } from "./exam-restore.ts";
 import type { TaskWork } from "../../runtime/protocol/exam.ts";
+import { isLoadFailure } from "../../runtime/protocol/load-failure.ts";
 import type { RemoteSession, startRemote } from "../../runtime/client/remote.ts";
 import type { SessionFrame } from "../../runtime/protocol/session.ts";
 
@@ -23,7 +24,7 @@ export interface Sitting {
   readonly drafts: Drafts;
   /** Whether an editor is open, or is about to be opened again. */
   readonly hasDraft: () => boolean;
-  /** Stores the time, the terminal's text and the draft. */
+  /** Stores the time, the terminal's text and the draft, or else the pending commands that have not run yet. */
   readonly save: () => void;
   readonly finish: () => Promise<void>;
   readonly stop: () => void;
@@ -45,6 +46,7 @@ export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: type
   let last: SessionFrame | undefined;
   let isStopped = false;
   const isRunning = (): boolean => !isStopped && last !== undefined && session.state().status === "ready";
+  const hasUntried = (): boolean => !isStopped && last === undefined && stored.pending.length > 0;
   const saver = createSaver(sheet.id, { session, drafts, transcript, isRunning });
   // Pending commands are tried only once, so that one that stops the simulation cannot lock the paper.
   changeUnfinished(sheet.id, (attempt) => ({ ...attempt, pending: [] }));
@@ -60,19 +62,29 @@ export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: type
     saver.saveFrame(frame);
     if (frame.ended !== before?.ended || frame.typed.length !== before.typed.length) void saver.saveWork();
   });
+  const stopSavingEdits = drafts.subscribe(saver.save);
   const timers = [setInterval(saver.save, TICK_MILLIS), setInterval(() => void saver.saveWork(), WORK_EVERY_MILLIS)];
   return {
     session: { ...session, command: saver.enter },
     transcript,
     drafts,
     hasDraft: () => (last === undefined ? stored.draft !== null : drafts.current() !== undefined),
-    save: saver.save,
+    save: () => {
+      const { error } = session.state();
+      if (!hasUntried() || (error !== undefined && !isLoadFailure(error))) saver.save();
+      else changeUnfinished(sheet.id, (attempt) => ({ ...attempt, pending: stored.pending }));
+    },
     isReady: () => last !== undefined,
-    finish: () => saver.saveWork().then(() => changeUnfinished(sheet.id, finishAttempt)),
+    finish: async () => {
+      const work = isRunning() || hasUntried() ? await session.work() : undefined;
+      saver.save();
+      changeUnfinished(sheet.id, (attempt) => finishAttempt(withWork(attempt, work ?? [])));
+    },
     stop: () => {
       isStopped = true;
       timers.forEach(clearInterval);
       unsubscribe();
+      stopSavingEdits();
       session.close();
     },
   };
