@@ -5,6 +5,8 @@ import { randomSeed, useDraw } from "../../workbench/practice/use-draw.ts";
 import { Inline } from "../../ui/prose.tsx";
 import type { IncidentRequest } from "../../runtime/protocol/incident.ts";
 import { type IncidentAttempt, recentIncidents } from "../../runtime/storage/work/incident-attempt.ts";
+import { progressStore } from "../../runtime/storage/progress-store.ts";
+import { chaptersIn, readScope } from "./choice/cause-scope.ts";
 import { incidentReportText } from "./text/incident-report.ts";
 import { CopyLink } from "../../workbench/practice/copy-link.tsx";
 import { stopwatch } from "../../workbench/practice/stopwatch.ts";
@@ -27,6 +29,7 @@ export function ResultCard({ findings, stored: { isSolved, isReopened, level } }
     kind: "draw",
     seed: randomSeed(),
     level,
+    chapters: chaptersIn(readScope(), progressStore().state().progress),
     recent: recentIncidents(),
   }));
   const { draw, state } = useDraw(next);

@@ -3,17 +3,16 @@ import { type ReactNode, useState } from "react";
 import type { IncidentRequest } from "../../../runtime/protocol/incident.ts";
 import { incidentStore, recentIncidents } from "../../../runtime/storage/work/incident-attempt.ts";
 import { warmWorker } from "../../../runtime/client/new-worker.ts";
-import type { Progress } from "../../../runtime/storage/progress.ts";
 import { gap } from "../../../text/join.ts";
 import { incidentsText } from "../text/incidents.ts";
 import { chapterName } from "../../../ui/contents/book.ts";
-import { chapters, withMergedChapters } from "../../../ui/contents/contents.ts";
-import { course } from "../../../ui/contents/course.ts";
+import { chapters } from "../../../ui/contents/contents.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { incidentAddress } from "../../../ui/addresses.ts";
 import { DoneLabel } from "../../../ui/done-mark.tsx";
 import { DrawStatus } from "../../../workbench/practice/draw-status.tsx";
+import { chaptersIn, chaptersWorkedOn, readScope, storeScope } from "./cause-scope.ts";
 import { Streak } from "./streak.tsx";
 import { dateOf, useAttempts } from "../../../workbench/practice/use-attempts.ts";
 import { randomSeed, useDraw } from "../../../workbench/practice/use-draw.ts";
@@ -27,11 +26,14 @@ const LISTED_MAX = 12;
 export function IncidentChoice(): ReactNode {
   const { draw, state } = useDraw(daily());
   const isLive = useIsHydrated();
-  const worked = chaptersWorkedOn(useProgress().progress);
-  const [scope, setScope] = useState("all");
-  const upTo = chapters.filter(({ order }) => order <= Number(scope)).map(({ id }) => id);
-  const inScope = scope === "worked" ? worked : upTo;
-  const allowed = scope === "all" ? undefined : withMergedChapters(inScope);
+  const { progress } = useProgress();
+  const [chosen, setChosen] = useState<string>();
+  const scope = chosen ?? (isLive ? readScope() : "all");
+  const setScope = (value: string): void => {
+    storeScope(value);
+    setChosen(value);
+  };
+  const allowed = chaptersIn(scope, progress);
   const start = (ask: IncidentRequest): void => draw({ kind: "incident", ask });
   return (
     <div className="practice-choices">
@@ -66,7 +68,7 @@ export function IncidentChoice(): ReactNode {
           {incidentsText.scope()}{" "}
           <select value={scope} disabled={!isLive} onChange={({ target }) => setScope(target.value)}>
             <option value="all">{incidentsText.allChapters()}</option>
-            <option value="worked">{incidentsText.workedOn({ count: worked.length })}</option>
+            <option value="worked">{incidentsText.workedOn({ count: chaptersWorkedOn(progress).length })}</option>
             <optgroup label={incidentsText.upToGroup()}>
               {chapters.map((chapter) => (
                 <option key={chapter.id} value={chapter.order}>
@@ -85,14 +87,6 @@ export function IncidentChoice(): ReactNode {
       <Recent />
     </div>
   );
-}
-
-/** The chapters in which the learner has started a lab or answered a question. */
-function chaptersWorkedOn({ labs, items }: Progress): readonly string[] {
-  const withLabs = course.labs.filter(({ id }) => labs[id] !== undefined).map(({ page }) => page);
-  const hasAnswers = (chapter: string): boolean =>
-    course.questions[chapter]?.some((id) => items[id] !== undefined) === true;
-  return chapters.map(({ id }) => id).filter((id) => withLabs.includes(id) || hasAnswers(id));
 }
 
 function daily(): IncidentRequest {
