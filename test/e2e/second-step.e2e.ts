@@ -168,6 +168,34 @@ test("an exam that two tabs show begins in the one in which it is started", asyn
   await expect(page.getByRole("timer")).toBeVisible();
 });
 
+test("the list of exams warns of a paper that could not be saved", async ({ page }) => {
+  await page.goto("/exam/");
+  await press(page, "New short exam");
+  await expect(page.locator(".paper-cover")).toBeVisible();
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await press(page, "Start the clock");
+  await page.locator("[data-bench]").getByText("All exams").click();
+  await expect(page.getByText("Your work on a paper is not saved")).toBeVisible();
+});
+
+test("the next incident's cause comes from the chosen chapters", async ({ page }) => {
+  const scope = page.getByLabel("Draw causes from");
+  await page.goto("/incidents/");
+  // No chapter has been worked on, so no cause fits.
+  await scope.selectOption("worked");
+  await page.goto(`/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }).replace("/", "=")}`);
+  await press(page, "Give up");
+  await confirmQuestion(page);
+  await press(page, "New incident");
+  await expect(page.getByText("No incident fits this choice")).toBeVisible();
+  await page.goto("/incidents/");
+  await expect(scope).toHaveValue("worked");
+});
+
 test("an embedded lab that was closed is still there after a reload", async ({ page }) => {
   const id = "first-steps/run-a-pod";
   await page.goto(`/embed/?lab=${id}`);

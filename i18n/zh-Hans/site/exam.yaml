@@ -70,6 +70,10 @@ attempts:
   source: 78zg5m
   linted: tk9hj7
   text: 你的试卷
+unsaved:
+  source: 9ca5q2
+  linted: 8h9ooq
+  text: 浏览器的存储空间已满或被禁用，有一份试卷的作答没有保存。离开前请打开那份试卷，下载你的作答。
 unfinished:
   source: e9k2td
   linted: tiyzhl

@@ -83,6 +83,11 @@ function Attempts(): ReactNode {
   return (
     <section>
       <h2>{examText.attempts()}</h2>
+      {attempts.some(({ id }) => examStore.isUnsaved(id)) ? (
+        <p className="warning" role="alert">
+          {examText.unsaved()}
+        </p>
+      ) : null}
       <ul className="attempts">
         {attempts.map((attempt) => (
           <li key={attempt.id}>
