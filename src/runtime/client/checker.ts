@@ -9,8 +9,6 @@ import type { EngineWorker } from "./engine-worker.ts";
 import { newWorker, returnWorker } from "./new-worker.ts";
 
 export interface Checker extends Pick<Session, "evaluate" | "redraw"> {
-  /** Evaluates this only to load and compile the code, unless there has been an evaluation. */
-  readonly rehearse: (request: EvaluationRequest) => void;
   readonly cancel: () => void;
   readonly lend: () => void;
   readonly prepare: (lab: string) => void;
@@ -33,7 +31,6 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   let running: AbortController | undefined;
   let lastRuns: RunResults = [];
   let isWarm = !shouldWarmUp;
-  let hasEvaluated = false;
   const ownWorker = (): EngineWorker => (worker ??= newWorker());
   const warmUp = (): void => {
     if (!isWarm && running === undefined) void ownWorker().call("prepare", lab);
@@ -42,7 +39,6 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   const warmUpTimer = shouldWarmUp ? setTimeout(warmUp, WARM_UP_DELAY_MILLIS) : undefined;
 
   const evaluate: Checker["evaluate"] = async (request, listener) => {
-    hasEvaluated = true;
     running?.abort();
     const controller = (running = new AbortController());
     const onProgress: OnProgress = (progress) => {
@@ -70,7 +66,6 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       const reply = await ownWorker().call("redraw", { lab, request, seen }, { secondsMax: CHECK_SECONDS_MAX });
       return reply.kind === "done" ? reply.value : undefined;
     },
-    rehearse: (request) => void (hasEvaluated || evaluate(request)),
     cancel: () => running?.abort(),
     lend: () => {
       if (running !== undefined || worker?.isIdle() !== true) return;

@@ -33,16 +33,11 @@ export function startRemote({ isGraded, isLevel = false, precomputed, ...options
   // A level's evaluation starts with the frame, so it must not wait for the terminal to be painted.
   const store = createStore(isLevel ? undefined : afterPaint);
   const checker = createChecker(options.lab, isGraded ?? !isPlayground(options.lab));
-  const startWith = (target: Store): RemoteCluster => {
-    const dispatch: Store["dispatch"] = (event) => {
-      target.dispatch(event);
-      // The evaluation of the opening would have warmed the checker up. Its worker finds the engine downloaded by now.
-      if (precomputed !== undefined && event.kind === "frame") checker.rehearse(precomputed.evaluations[0].request);
-    };
-    return startCluster({ kind: "start", ...options }, { ...target, dispatch });
-  };
+  const startWith = (target: Store): RemoteCluster => startCluster({ kind: "start", ...options }, target);
   const isUntouched = (options.moment ?? options.commands ?? options.editing) === undefined;
   const cluster = precomputed && isUntouched ? startPrecomputed(precomputed, store, startWith) : startWith(store);
+  // The page does not ask for the opening's evaluation, which loads and compiles the checker's code beside the cluster's.
+  if (precomputed !== undefined) void checker.evaluate(precomputed.evaluations[0].request);
   const writes = createWriteBuffer((path, text) => cluster.send({ kind: "write", path, text }));
   const afterWrites: Cluster = {
     send: (input) => {
