@@ -106,11 +106,11 @@ test("Delete all in another tab takes back the verdicts of a quiz and a round", 
   await expect(page.locator(".quiz-bar[data-verdict]")).toHaveCount(1);
   const review = await context.newPage();
   await review.goto("/review/");
-  await expect(review.locator(".quiz-bar")).toBeVisible();
+  await expect(review.locator("[data-item]")).toBeVisible();
   const other = await context.newPage();
   await other.goto("/progress/");
   await other.getByRole("button", { name: "Delete all" }).click();
   await confirmQuestion(other);
   await expect(page.locator(".quiz-bar[data-verdict]")).toHaveCount(0);
-  await expect(review.locator(".quiz-bar")).toHaveCount(0);
+  await expect(review.locator("[data-item]")).toHaveCount(0);
 });
