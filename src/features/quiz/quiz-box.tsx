@@ -13,7 +13,6 @@ import { Invitation } from "./invitation.tsx";
 import { Question } from "./question/question.tsx";
 import { enterStep } from "./scrolling.ts";
 import { Steps } from "./steps.tsx";
-import { useDeletions } from "./use-deletions.ts";
 import { useWindow } from "./use-window.ts";
 
 const QuizResult = lazy(async () => ({ default: (await import("./quiz-result.tsx")).QuizResult }));
@@ -41,11 +40,7 @@ const RESULT = -1;
  * A card in the page, which takes the window while the address names one of its questions.
  * The style sheet hides the other questions, so they keep their answers and can be printed.
  */
-export function QuizBox(props: Props): ReactNode {
-  return <Questions key={useDeletions()} {...props} />;
-}
-
-function Questions({ selections, notes }: Props): ReactNode {
+export function QuizBox({ selections, notes }: Props): ReactNode {
   const cards = useQuizCards(selections.map(({ chapter }) => chapter));
   const entries = cards.flatMap((card, index) => entriesOf(card, selections[index]?.only));
   const { progress } = useProgress();

@@ -1,5 +1,6 @@
 import { useLocation } from "@docusaurus/router";
 import { lazy, type ReactNode } from "react";
+import { deletionMark } from "../../runtime/storage/progress-store.ts";
 import { labText } from "../../text/lab.ts";
 import { Island } from "../../ui/loading/island.tsx";
 import type { Selection } from "./quiz-box.tsx";
@@ -34,7 +35,7 @@ export function JoinedQuiz({ selections, notes = false }: Props): ReactNode {
       hydrates={isBegun || isLinked ? "now" : "near"}
       waiting={<p className="lab-frame">{labText.loading()}</p>}
     >
-      <QuizBox selections={selections} notes={notes} />
+      <QuizBox key={deletionMark()} selections={selections} notes={notes} />
     </Island>
   );
   return notes ? (

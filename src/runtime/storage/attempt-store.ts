@@ -1,6 +1,6 @@
 import { requestPersistence } from "./persistence.ts";
-import { deletionMark } from "./deletion-mark.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
+import { deletionMark } from "./progress-store.ts";
 import { isRecord } from "../protocol/record.ts";
 import { storeMakingRoom } from "./storage-room.ts";
 
@@ -93,7 +93,7 @@ export function createAttemptStore<Attempt extends StoredAttempt>(
     if (fits === true) unsaved().delete(value.id);
     else unsaved().set(value.id, storedText(value.id));
     mark = deletionMark();
-    requestPersistence();
+    void requestPersistence();
     notify();
   };
   const put = (attempt: Attempt): void => restore({ ...attempt, savedAt: Date.now() });

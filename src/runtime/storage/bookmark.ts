@@ -32,10 +32,6 @@ export function storeBookmark({ id, version }: LabVersion, bookmark: Bookmark | 
   writeTabList(KEY, bookmark === undefined ? others : [...others, { ...bookmark, id, version }]);
 }
 
-export function clearBookmarks(): void {
-  writeTabList(KEY, []);
-}
-
 function readAll(): readonly (Bookmark & LabVersion)[] {
   return readTabList<Bookmark & LabVersion>(KEY, ({ skipped, drafts }) => isLines(skipped) && isAnswers(drafts));
 }

@@ -81,7 +81,7 @@ export function createMomentStore(stores: Stores): MomentStore {
     dropCopy(lab);
     ignoreErrors(() => copyIn?.setItem(PREFIX + lab, text));
     unsaved.set(lab, text);
-    requestPersistence();
+    void requestPersistence();
     const isStored = await succeeds(database.put(lab, text));
     // Another tab that deletes the cluster could not reach the copy.
     if (isStored && unsaved.get(lab) === text) dropCopy(lab);

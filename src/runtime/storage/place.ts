@@ -16,12 +16,12 @@ export interface Place extends ReadingPosition {
   readonly at: number;
 }
 
-const KEY = "workbook.place";
+export const PLACE_KEY = "workbook.place";
 
 export function loadPlace(): Place | undefined {
   const stored = ignoreErrors((): unknown => {
     const old = localStorage.getItem(OLD_PLACE_KEY);
-    return JSON.parse(localStorage.getItem(KEY) ?? "null") ?? (old === null ? undefined : upgradePlace(old));
+    return JSON.parse(localStorage.getItem(PLACE_KEY) ?? "null") ?? (old === null ? undefined : upgradePlace(old));
   });
   return isPlace(stored) ? stored : undefined;
 }
@@ -32,11 +32,7 @@ export function savePlace(position: ReadingPosition): void {
 
 /** The later place stays. Without storage, the first chapter is offered. */
 export function mergePlace(place: Place): void {
-  if (place.at > (loadPlace()?.at ?? -1)) ignoreErrors(() => localStorage.setItem(KEY, JSON.stringify(place)));
-}
-
-export function clearPlace(): void {
-  for (const key of [KEY, OLD_PLACE_KEY]) ignoreErrors(() => localStorage.removeItem(key));
+  if (place.at > (loadPlace()?.at ?? -1)) ignoreErrors(() => localStorage.setItem(PLACE_KEY, JSON.stringify(place)));
 }
 
 export function isPlace(value: unknown): value is Place {

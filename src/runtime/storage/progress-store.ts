@@ -1,5 +1,4 @@
 import { requestPersistence } from "./persistence.ts";
-import { DELETION_KEY, deletionMark } from "./deletion-mark.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { isSameWork, mergeProgress, noProgress, type Progress } from "./progress.ts";
 import { readProgress } from "./read-progress.ts";
@@ -13,8 +12,6 @@ export interface ProgressStore {
   readonly subscribe: (listener: () => void) => () => void;
   update(change: (progress: Progress) => Progress): void;
   clear(): void;
-  /** How often this page has seen the progress deleted, here or in another tab. */
-  deletions(): number;
   /** Stored text that could not be read, kept for export. */
   damaged(): string | undefined;
   dropDamaged(): void;
@@ -33,6 +30,7 @@ export type StorageError = "denied" | "full" | "damaged";
 
 export const PROGRESS_KEY = "workbook.record";
 const DAMAGED_KEY = "workbook.progress.damaged";
+const DELETION_KEY = "workbook.deleted";
 
 let store: ProgressStore | undefined;
 
@@ -45,7 +43,7 @@ export function progressStore(): ProgressStore {
 function syncAcrossTabs(target: ProgressStore): ProgressStore {
   // If its code cannot be loaded, the next page tries again.
   const upgrade = (): void => void target.upgrade().catch(() => undefined);
-  globalThis.addEventListener("storage", ({ key }) => {
+  addEventListener("storage", ({ key }) => {
     if (![PROGRESS_KEY, OLD_KEY, DELETION_KEY, null].includes(key)) return;
     target.reread();
     upgrade();
@@ -54,28 +52,30 @@ function syncAcrossTabs(target: ProgressStore): ProgressStore {
   return target;
 }
 
+/** Undefined if the reader's settings deny it. */
 function browserStorage(): WorkStorage | undefined {
-  try {
-    return globalThis.localStorage;
-  } catch {
-    return undefined; // Denied by the reader's settings.
-  }
+  return ignoreErrors(() => localStorage);
+}
+
+/**
+ * Delete all cannot reach what another tab has in memory or in `sessionStorage`, and that tab may be asleep. So it leaves
+ * a new mark, and a tab uses only what it has kept under the present one. It is empty until the first deletion.
+ */
+export function deletionMark(storage: WorkStorage | undefined = browserStorage()): string {
+  return ignoreErrors(() => storage?.getItem(DELETION_KEY)) ?? "";
 }
 
 export function createProgressStore(storage: WorkStorage | undefined): ProgressStore {
   let state = load(storage);
   let mark = deletionMark(storage);
-  let deletions = 0;
   const listeners = new Set<() => void>();
   const change = (next: ProgressState): void => {
     state = next;
     for (const listener of listeners) listener();
   };
   const dropDeleted = (): void => {
-    if (mark === deletionMark(storage)) return;
+    if (mark !== deletionMark(storage)) state = load(storage);
     mark = deletionMark(storage);
-    deletions += 1;
-    state = load(storage);
   };
   const update: ProgressStore["update"] = (edit) => {
     dropDeleted();
@@ -83,7 +83,7 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     const latest = mergeProgress(load(storage).progress, state.progress);
     const progress = edit(latest);
     change({ progress, storageError: saveMerged(storage, progress) ?? stickyError(state.storageError) });
-    requestPersistence();
+    void requestPersistence();
   };
   return {
     state: () => state,
@@ -95,11 +95,8 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     clear: () => {
       for (const key of [OLD_KEY, MERGED_KEY, PROGRESS_KEY, DAMAGED_KEY]) ignoreErrors(() => storage?.removeItem(key));
       ignoreErrors(() => storage?.setItem(DELETION_KEY, String(Math.random())));
-      mark = deletionMark(storage);
-      deletions += 1;
       change({ progress: noProgress, storageError: storage === undefined ? "denied" : undefined });
     },
-    deletions: () => deletions,
     reread: () => {
       dropDeleted();
       const stored = load(storage);
@@ -110,9 +107,9 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
       const text = storage && ignoreErrors(() => pendingOldText(storage));
       const read = text === undefined ? undefined : readProgress(text);
       if (storage === undefined || text === undefined || read?.kind !== "read") return;
-      const deletionsBefore = deletions;
+      const markBefore = deletionMark(storage);
       const { withCompletedPages } = await import("./upgrade/completed-pages.ts");
-      if (deletions !== deletionsBefore) return;
+      if (deletionMark(storage) !== markBefore) return;
       update((progress) => mergeProgress(progress, withCompletedPages(read)));
       if (!isUnsaved(state)) markUpgraded(storage, text);
     },

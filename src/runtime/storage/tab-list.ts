@@ -1,5 +1,5 @@
 // Lists in `sessionStorage`, which survive a reload but are not exported.
-import { deletionMark } from "./deletion-mark.ts";
+import { deletionMark } from "./progress-store.ts";
 
 /** Empty if the list is damaged, or storage is denied. */
 export function readTabList<Entry>(key: string, isIntact: (entry: Entry) => boolean): readonly Entry[] {

@@ -2,6 +2,7 @@ import Link from "@docusaurus/Link";
 import { useLocation } from "@docusaurus/router";
 import hashes from "@generated/workbook/default/questions.json";
 import { type ReactNode, useMemo } from "react";
+import { deletionMark } from "../../../runtime/storage/progress-store.ts";
 import { dueCauses } from "../../../runtime/storage/work/incident-attempt.ts";
 import { reviewOrder } from "../../../runtime/storage/work/review-queue.ts";
 import { reviewText } from "../text/review.ts";
@@ -9,7 +10,6 @@ import { currentPageOf } from "../../../ui/contents/contents.ts";
 import { course } from "../../../ui/contents/course.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { useVisitTime } from "../../../ui/use-visit-time.ts";
-import { useDeletions } from "../use-deletions.ts";
 import { CramChoice } from "./cram-choice.tsx";
 import { DeckRounds } from "./deck-rounds.tsx";
 import { cramDeck, dueDeck, interviewDeck, withTickedQuestions } from "./decks.ts";
@@ -22,7 +22,6 @@ export function Queue(): ReactNode {
   const schedule = useSchedule();
   const { progress } = useProgress();
   const { search, key } = useLocation();
-  const deletions = useDeletions();
   const now = useVisitTime();
   const scheduled = useMemo(
     () => reviewOrder(progress, hashes as Record<string, string>, schedule),
@@ -48,7 +47,7 @@ export function Queue(): ReactNode {
     </div>
   );
   return (
-    <div key={`${key} ${deletions}`} className="review-queue">
+    <div key={`${key} ${deletionMark()}`} className="review-queue">
       {problems.map((problem) => (
         <p key={problem} className="quiz-notice" role="alert">
           {problem}

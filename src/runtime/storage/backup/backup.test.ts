@@ -204,7 +204,7 @@ describe("Delete all reaches what another tab has", () => {
     deleteElsewhere();
     wake(store);
     expect(store.state().progress.labs).toEqual({});
-    expect([store.state().storageError, store.deletions()]).toEqual([undefined, 1]);
+    expect(store.state().storageError).toBeUndefined();
   });
 
   test("in an attempt that it could not store", () => {

@@ -3,21 +3,19 @@ import { ifReadable } from "../attempt-store.ts";
 import type { Backup, OtherCopy, WorkCopy } from "./backup-file.ts";
 import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup-merge.ts";
 import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
-import { clearBookmarks } from "../bookmark.ts";
 import { claimLab, revokeClaims } from "../claim-lab.ts";
 import { examStore } from "../work/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../work/incident-attempt.ts";
-import { storeLastFailure } from "../last-failure.ts";
+import { ignoreErrors } from "../ignore-errors.ts";
 import { momentStore } from "../moment-store.ts";
-import { clearPlace, loadPlace, mergePlace } from "../place.ts";
+import { loadPlace, mergePlace, PLACE_KEY } from "../place.ts";
 import { isUnsaved, progressStore } from "../progress-store.ts";
 import { dateAfter, mergeProgress, noProgress } from "../progress.ts";
 import { isSameSet, mergeProjects, versionsIn } from "../work/project-history.ts";
 import type { Project } from "../work/project-format.ts";
 import { projectStore, storedProject } from "../work/project-store.ts";
-import { clearQuizDrafts } from "../work/quiz-drafts.ts";
-import { clearRounds } from "../work/review-rounds.ts";
 import { stageCopiesIn } from "../upgrade/stage-copies.ts";
+import { OLD_PLACE_KEY } from "../upgrade/upgrade.ts";
 
 interface CollectedBackup {
   /** Includes what the browser has refused to store. */
@@ -58,12 +56,10 @@ export async function collectBackup(): Promise<CollectedBackup> {
 export function deleteAllWork(): void {
   // A tab that is still running would store its work again.
   revokeClaims();
-  clearPlace();
+  for (const key of [PLACE_KEY, OLD_PLACE_KEY]) ignoreErrors(() => localStorage.removeItem(key));
   momentStore().clear();
-  storeLastFailure(undefined);
-  clearBookmarks();
-  clearQuizDrafts();
-  clearRounds();
+  for (const key of ignoreErrors(() => Object.keys(sessionStorage)) ?? [])
+    if (key.startsWith("workbook.")) sessionStorage.removeItem(key);
   examStore.clear();
   incidentStore.clear();
   otherCopyStore.clear();

@@ -25,10 +25,6 @@ export function storeQuizDraft(draft: QuizDraft): void {
   writeTabList(KEY, draft.text === "" ? others : [...others, draft]);
 }
 
-export function clearQuizDrafts(): void {
-  writeTabList(KEY, []);
-}
-
 function isSame(one: Place, other: Place): boolean {
   return one.id === other.id && one.hash === other.hash && one.occasion === other.occasion;
 }

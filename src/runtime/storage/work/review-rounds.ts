@@ -30,10 +30,6 @@ export function storeRound(round: StoredRound): void {
   writeTabList(KEY, [...readRounds().filter(({ deck }) => deck !== round.deck), round]);
 }
 
-export function clearRounds(): void {
-  writeTabList(KEY, []);
-}
-
 function readRounds(): readonly StoredRound[] {
   return readTabList<StoredRound>(KEY, ({ ids, outcomes, earlier }) => [ids, outcomes, earlier].every(isLines));
 }
