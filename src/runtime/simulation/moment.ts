@@ -41,11 +41,19 @@ export function momentOf(state: LabState, { isShared = false, isComplete = false
   };
 }
 
-/** Drops each file write that the next input overwrites before the simulation takes a step. */
+/** Beyond this, keeping each keystroke would fill the storage, and reach the limit of a history that can be restored. */
+const EXACT_INPUTS_MAX = 200;
+
+/**
+ * Drops each file write that the next input overwrites before the simulation takes a step. A long history also drops those
+ * with steps in between, which only a command that was still running could have read.
+ */
 function withoutOverwrittenEdits(inputs: readonly Input[]): readonly Input[] {
+  const isLong = inputs.length > EXACT_INPUTS_MAX;
   return inputs.filter((input, index) => {
     const next = inputs[index + 1];
-    return !(input.kind === "file" && next?.kind === "file" && next.path === input.path && next.step === input.step);
+    const isOverwritten = input.kind === "file" && next?.kind === "file" && next.path === input.path;
+    return !(isOverwritten && (isLong || next.step === input.step));
   });
 }
 
