@@ -5,6 +5,7 @@
  * A move is an arrow key on a grip, an edit or a command. Each gives an answer that was not tried before, and takes until
  * its result is drawn, including the command's own time. Only a move that both sites have is compared, because commands
  * differ in their work. A drag moves a grip across its range without a pause. `EACH=1` prints each move's times.
+ * In both sites, a series' first move comes equally long after its address. `first-visit.ts` times an earlier one.
  */
 import { chromium, type Locator, type Page } from "@playwright/test";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";
@@ -120,13 +121,17 @@ async function play(site: Site, { id, reference, takesCommands }: BenchCard): Pr
   millis["next level"].set(id, await timeMove(site, () => page.locator(".level-next").press("Enter"), "readyAt"));
 }
 
-async function playSeries(site: Site, series: string): Promise<void> {
+/** Returns how long the first level took to open. The learner begins no sooner than after `openMillisMin`. */
+async function playSeries(site: Site, series: string, openMillisMin = 0): Promise<number> {
   const levels = site.levels.filter(({ level }) => level!.series === series);
-  if (levels.length === 0) return;
+  if (levels.length === 0) return 0;
   await site.page.goto(`${site.url}embed/?lab=${levels[0]!.id}`);
   await site.page.locator(".lab-caption[data-digest]").waitFor();
+  const openMillis = await site.page.evaluate(() => performance.now());
+  await site.page.waitForTimeout(Math.max(0, openMillisMin - openMillis));
   for (const card of levels) await play(site, card);
   await site.page.goto("about:blank");
+  return openMillis;
 }
 
 function ninthOf(values: readonly number[]): number {
@@ -146,7 +151,7 @@ for (const directory of listBuilds(process.argv[2])) {
 }
 const [before, now] = sites as [Site, Site];
 for (const series of new Set(now.levels.map(({ level }) => level!.series)))
-  if (series.includes(process.env["ONLY"] ?? "")) for (const site of sites) await playSeries(site, series);
+  if (series.includes(process.env["ONLY"] ?? "")) await playSeries(now, series, await playSeries(before, series));
 for (const kind of KINDS.filter((one) => now.millis[one].size > 0)) {
   const all = [...now.millis[kind].values()];
   console.log(`${kind}, all ${all.length}: median ${median(all)} ms, nine in ten ${ninthOf(all)} ms`);

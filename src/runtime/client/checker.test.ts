@@ -3,7 +3,7 @@ import { after, fakeWorkers } from "../../../test/sessions/fake-workers.ts";
 import { noticesText } from "../../text/notices.ts";
 import { PART_NOT_LOADED } from "../protocol/load-failure.ts";
 import { createChecker } from "./checker.ts";
-import { newWorker } from "./new-worker.ts";
+import { newWorker, warmWorker } from "./new-worker.ts";
 
 const REPORT = { kind: "evaluated" };
 const answer = (...commands: string[]) => ({ submission: { files: {}, answers: {}, commands } });
@@ -57,4 +57,20 @@ test("an idle checker lends its worker, and does not end it afterwards", async (
   checker.detach()?.close();
   newWorker();
   expect(workers.map(({ state }) => state)).toEqual(["working", "working"]);
+});
+
+test.each([
+  ["nothing", () => {}, ["opening"]],
+  ["a move", (checker) => checker.evaluate(answer("move")), ["move"]],
+  ["the level's end", (checker) => checker.detach(), []],
+])("a spare worker rehearses later, and %s comes between", async (_, act, expected) => {
+  const evaluated = [];
+  fakeWorkers(() => ({ evaluate: ({ submission }) => (evaluated.push(...submission.commands), REPORT) }));
+  warmWorker();
+  const checker = createChecker("probes/slow-starter", false);
+  checker.rehearse(answer("opening"));
+  await after(0.1, Promise.resolve());
+  expect(evaluated).toEqual([]);
+  await after(1, Promise.resolve(act(checker)));
+  expect(evaluated).toEqual(expected);
 });

@@ -36,8 +36,8 @@ export function startRemote({ isGraded, isLevel = false, precomputed, ...options
   const startWith = (target: Store): RemoteCluster => startCluster({ kind: "start", ...options }, target);
   const isUntouched = (options.moment ?? options.commands ?? options.editing) === undefined;
   const cluster = precomputed && isUntouched ? startPrecomputed(precomputed, store, startWith) : startWith(store);
-  // The page does not ask for the opening's evaluation, which loads and compiles the checker's code beside the cluster's.
-  if (precomputed !== undefined) void checker.evaluate(precomputed.evaluations[0].request);
+  // The page does not ask for the opening's evaluation, which it has already.
+  if (precomputed !== undefined) checker.rehearse(precomputed.evaluations[0].request);
   const writes = createWriteBuffer((path, text) => cluster.send({ kind: "write", path, text }));
   const afterWrites: Cluster = {
     send: (input) => {
