@@ -21,9 +21,11 @@ export function hasMountedDatabase(world: World): boolean {
   return listDatabases(world).some((database) => isMounted(world, database));
 }
 
-/** The path of every etcd database on the node. */
+/** The path of every etcd database on the node. /proc and /sys can have none, and would take most of the search's time. */
 export function listDatabases(world: World): readonly string[] {
-  const { stdout } = runOnCopy(world, `ssh control-plane "find / -maxdepth 7 -path '*${DATABASE}'"`);
+  const find = `find "$top" -maxdepth 6 -path "*${DATABASE}"`;
+  const search = `for top in /* /.[!.]*; do case $top in /proc | /sys) ;; *) ${find} ;; esac; done`;
+  const { stdout } = runOnCopy(world, `ssh control-plane '${search}'`);
   return stdout.split("\n").filter((path) => path.endsWith(DATABASE));
 }
 

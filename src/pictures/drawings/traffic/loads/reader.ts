@@ -39,8 +39,8 @@ export const loadsReader: Reader<"loads", Loads> = {
 function readLoads(run: Run, options: Options): Loads {
   // A check may experiment on the cluster before it judges, as with a rollout. The picture shows what it has judged.
   const judged = withExperiment(run).world;
-  // The orders are sent from a fresh shell, because the learner's may be inside a container.
-  const world = worldAfter(judged);
+  // The check's orders are kept with its world. Only a shell inside a container cannot send them.
+  const world = judged.shell?.inside === undefined ? judged : worldAfter(judged);
   const { orders: sent, entrances, stream } = readTraffic({ ...run, world }, options);
   const pods = readPods({ start: run.start, world }, options, sent);
   const unit = unitOf(options, run.figure !== undefined);
