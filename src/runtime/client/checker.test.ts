@@ -60,17 +60,13 @@ test("an idle checker lends its worker, and does not end it afterwards", async (
 });
 
 test.each([
-  ["nothing", () => {}, ["opening"]],
-  ["a move", (checker) => checker.evaluate(answer("move")), ["move"]],
-  ["the level's end", (checker) => checker.detach(), []],
-])("a spare worker rehearses later, and %s comes between", async (_, act, expected) => {
-  const evaluated = [];
-  fakeWorkers(() => ({ evaluate: ({ submission }) => (evaluated.push(...submission.commands), REPORT) }));
-  warmWorker();
-  const checker = createChecker("probes/slow-starter", false);
-  checker.rehearse(answer("opening"));
-  await after(0.1, Promise.resolve());
-  expect(evaluated).toEqual([]);
-  await after(1, Promise.resolve(act(checker)));
-  expect(evaluated).toEqual(expected);
+  ["a new worker", () => {}, ["evaluate", "prepare"]],
+  ["a spare worker", warmWorker, ["prepare"]],
+])("%s gets ready for a level's first move", async (_, before, expected) => {
+  const calls = [];
+  fakeWorkers(() => ({ evaluate: () => (calls.push("evaluate"), REPORT), prepare: () => void calls.push("prepare") }));
+  before();
+  createChecker("termination/slow-proxy").rehearse(answer());
+  await after(1, Promise.resolve());
+  expect(calls).toEqual(expected);
 });

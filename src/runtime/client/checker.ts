@@ -11,7 +11,7 @@ import { hasSpareWorker, newWorker, returnWorker } from "./new-worker.ts";
 export interface Checker extends Pick<Session, "evaluate" | "redraw"> {
   readonly cancel: () => void;
   readonly lend: () => void;
-  /** Evaluates this only to load and compile the code, unless a real evaluation comes first. */
+  /** Evaluates this only to load and compile the code. A spare worker has done that for the previous level. */
   readonly rehearse: (request: EvaluationRequest) => void;
   readonly prepare: (lab: string) => void;
   /** Returns the worker, if there is one. */
@@ -24,9 +24,6 @@ const CHECK_SECONDS_MAX = 60;
 /** By this time the editor and the views have loaded, and few learners have an answer yet. */
 const WARM_UP_DELAY_MILLIS = 20_000;
 
-/** A spare worker has compiled most of its code, so it leaves the cores to the page until a level is on the screen. */
-const REHEARSAL_DELAY_MILLIS = 400;
-
 /**
  * Grades submissions in a dedicated worker. The worker starts ahead of the first check and is reused, so later checks
  * run on warm code.
@@ -36,7 +33,6 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   let running: AbortController | undefined;
   let lastRuns: RunResults = [];
   let isWarm = !shouldWarmUp;
-  let rehearsalTimer: ReturnType<typeof setTimeout> | undefined;
   const ownWorker = (): EngineWorker => (worker ??= newWorker());
   const warmUp = (): void => {
     if (!isWarm && running === undefined) void ownWorker().call("prepare", lab);
@@ -45,7 +41,6 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   const warmUpTimer = shouldWarmUp ? setTimeout(warmUp, WARM_UP_DELAY_MILLIS) : undefined;
 
   const evaluate: Checker["evaluate"] = async (request, listener) => {
-    clearTimeout(rehearsalTimer);
     running?.abort();
     const controller = (running = new AbortController());
     const onProgress: OnProgress = (progress) => {
@@ -79,14 +74,10 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       returnWorker(worker);
       worker = undefined;
     },
-    rehearse: (request) => {
-      if (hasSpareWorker()) rehearsalTimer = setTimeout(() => void evaluate(request), REHEARSAL_DELAY_MILLIS);
-      else void evaluate(request);
-    },
+    rehearse: (request) => (hasSpareWorker() ? warmUp() : void evaluate(request)),
     prepare: (next) => void worker?.call("prepare", next),
     detach: () => {
       clearTimeout(warmUpTimer);
-      clearTimeout(rehearsalTimer);
       running?.abort();
       const own = worker;
       worker = undefined;
