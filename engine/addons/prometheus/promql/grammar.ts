@@ -1,4 +1,5 @@
-// Prometheus' own grammar of PromQL, which its web interface uses.
+// Prometheus' own grammar of PromQL, which its web interface uses. The package is held at 0.315, because 0.317 accepts
+// queries that the recorded Prometheus refuses, such as a name with a dot.
 import { parser } from "@prometheus-io/lezer-promql";
 
 export interface Syntax {
