@@ -1,5 +1,6 @@
 // The calls of `src/runtime/client/checker.ts`.
-import type { PlayedSchedule, SpreadPlan } from "@workbook/labs";
+import { type Lab, type PlayedSchedule, type SpreadPlan, starterOf } from "@workbook/labs";
+import { drawsRun, isAidedLevel } from "../runtime/protocol/card.ts";
 import type { Evaluated, EvaluationRequest, OnProgress } from "../runtime/protocol/evaluation.ts";
 import { findLab, warmUpGrader } from "../runtime/simulation/labs/labs.ts";
 import { planCheck, resumeCheck } from "../runtime/simulation/labs/stage-check.ts";
@@ -9,14 +10,28 @@ const WARM_UP_MILLIS_MAX = 2000;
 
 let evaluations = 0;
 
+/** The lab whose warm-up has ended last. */
+let warmLab: string | undefined;
+
 /** Warms up the grader, until a real evaluation arrives. After one, it is worth that only in a level, whose moves must be quick. */
-export function* prepare(lab: string): Generator<void, void> {
+export function* prepare(id: string): Generator<void, void> {
+  const lab = findLab(id);
   const before = evaluations;
-  if (before > 0 && findLab(lab).level === undefined) return;
-  const steps = warmUpGrader(lab);
-  const until = performance.now() + WARM_UP_MILLIS_MAX;
-  const isWanted = (): boolean => evaluations === before && performance.now() <= until;
-  while (isWanted() && steps.next().done !== true) yield;
+  if (warmLab === id || (before > 0 && lab.level === undefined)) return;
+  function* takeSteps(steps: Generator<void>, millisMax: number): Generator<void, void> {
+    const until = performance.now() + millisMax;
+    const isWanted = (): boolean => evaluations === before && performance.now() <= until;
+    while (isWanted() && steps.next().done !== true) yield;
+  }
+  // This may have to download the drawing, which takes any time.
+  if (isAidedLevel(lab)) yield* takeSteps(evaluateOpening(lab), Infinity);
+  yield* takeSteps(warmUpGrader(id), WARM_UP_MILLIS_MAX);
+  if (evaluations === before) warmLab = id;
+}
+
+function evaluateOpening(lab: Lab): Generator<void> {
+  const picture = drawsRun(lab) ? { order: lab.checks.map(({ id }) => id) } : undefined;
+  return evaluate(lab.id, { submission: starterOf(lab), picture });
 }
 
 interface Request extends EvaluationRequest {

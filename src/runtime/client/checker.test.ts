@@ -3,7 +3,7 @@ import { after, fakeWorkers } from "../../../test/sessions/fake-workers.ts";
 import { noticesText } from "../../text/notices.ts";
 import { PART_NOT_LOADED } from "../protocol/load-failure.ts";
 import { createChecker } from "./checker.ts";
-import { newWorker, warmWorker } from "./new-worker.ts";
+import { newWorker } from "./new-worker.ts";
 
 const REPORT = { kind: "evaluated" };
 const answer = (...commands: string[]) => ({ submission: { files: {}, answers: {}, commands } });
@@ -57,16 +57,4 @@ test("an idle checker lends its worker, and does not end it afterwards", async (
   checker.detach()?.close();
   newWorker();
   expect(workers.map(({ state }) => state)).toEqual(["working", "working"]);
-});
-
-test.each([
-  ["a new worker", () => {}, ["evaluate", "prepare"]],
-  ["a spare worker", warmWorker, ["prepare"]],
-])("%s gets ready for a level's first move", async (_, before, expected) => {
-  const calls = [];
-  fakeWorkers(() => ({ evaluate: () => (calls.push("evaluate"), REPORT), prepare: () => void calls.push("prepare") }));
-  before();
-  createChecker("termination/slow-proxy").rehearse(answer());
-  await after(1, Promise.resolve());
-  expect(calls).toEqual(expected);
 });

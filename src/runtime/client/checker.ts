@@ -6,13 +6,13 @@ import { isLoadFailure } from "../protocol/load-failure.ts";
 import type { EvaluationOutcome, EvaluationRequest, OnProgress, RunResults } from "../protocol/evaluation.ts";
 import type { Session } from "../protocol/session.ts";
 import type { EngineWorker } from "./engine-worker.ts";
-import { hasSpareWorker, newWorker, returnWorker } from "./new-worker.ts";
+import { newWorker, returnWorker } from "./new-worker.ts";
 
 export interface Checker extends Pick<Session, "evaluate" | "redraw"> {
   readonly cancel: () => void;
   readonly lend: () => void;
-  /** Evaluates this only to load and compile the code. A spare worker has done that for the previous level. */
-  readonly rehearse: (request: EvaluationRequest) => void;
+  /** Loads and compiles what the lab's first check needs. */
+  readonly warmUp: () => void;
   readonly prepare: (lab: string) => void;
   /** Returns the worker, if there is one. */
   readonly detach: () => EngineWorker | undefined;
@@ -74,7 +74,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       returnWorker(worker);
       worker = undefined;
     },
-    rehearse: (request) => (hasSpareWorker() ? warmUp() : void evaluate(request)),
+    warmUp,
     prepare: (next) => void worker?.call("prepare", next),
     detach: () => {
       clearTimeout(warmUpTimer);

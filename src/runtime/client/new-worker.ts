@@ -20,10 +20,6 @@ export function newWorker(): EngineWorker {
   return spares.shift() ?? makeWorker();
 }
 
-export function hasSpareWorker(): boolean {
-  return spares.length > 0;
-}
-
 /** Takes back a worker, so that its next user finds the engine loaded and compiled. */
 export function returnWorker(worker: EngineWorker): void {
   if (spares.unshift(worker) > SPARES_MAX) spares.pop()?.close();

@@ -36,8 +36,8 @@ export function startRemote({ isGraded, isLevel = false, precomputed, ...options
   const startWith = (target: Store): RemoteCluster => startCluster({ kind: "start", ...options }, target);
   const isUntouched = (options.moment ?? options.commands ?? options.editing) === undefined;
   const cluster = precomputed && isUntouched ? startPrecomputed(precomputed, store, startWith) : startWith(store);
-  // The page does not ask for the opening's evaluation, which it has already.
-  if (precomputed !== undefined) checker.rehearse(precomputed.evaluations[0].request);
+  // Otherwise the opening's evaluation starts the checker, but the page does not ask for one that it has already.
+  if (precomputed !== undefined) checker.warmUp();
   const writes = createWriteBuffer((path, text) => cluster.send({ kind: "write", path, text }));
   const afterWrites: Cluster = {
     send: (input) => {
