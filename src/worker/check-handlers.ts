@@ -30,7 +30,8 @@ export function* prepare(id: string): Generator<void, void> {
 }
 
 function evaluateOpening(lab: Lab): Generator<void> {
-  const picture = drawsRun(lab) ? { order: lab.checks.map(({ id }) => id) } : undefined;
+  const order = lab.checks.map(({ id }) => id);
+  const picture = drawsRun(lab) ? { order, starterFailure: undefined, seen: [] } : undefined;
   return evaluate(lab.id, { submission: starterOf(lab), picture });
 }
 
