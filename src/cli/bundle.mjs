@@ -57,7 +57,8 @@ function isCurrent(directory) {
   try {
     /** @type {Record<string, number>} */
     const sources = JSON.parse(readFileSync(join(directory, "sources.json"), "utf8"));
-    return Object.entries(sources).every(([file, millis]) => statSync(file).mtimeMs === millis);
+    // In a copy of a clone, the list still names the original's files.
+    return LOCK_FILE in sources && Object.entries(sources).every(([file, millis]) => statSync(file).mtimeMs === millis);
   } catch {
     return false; // Not made yet, or a file is gone.
   }
