@@ -40,7 +40,9 @@ export async function ensureBuilt(observer = { onLine: console.log }, readersDir
   // Node.js has a `localStorage` too, and would warn when a page that is rendered asks for it.
   const args = [...NODE_FLAGS, ...HEAP_FLAGS, "--no-webstorage", "src/tools/site/build-site.ts"];
   if (readersDirectory !== undefined) args.push(readersDirectory);
-  const code = await runWithLines(process.execPath, args, observer, { ...nodeEnv(), NODE_ENV: "production" });
+  // The bundler's cache keeps the addresses in a style sheet, whichever base they have.
+  const cache = (process.env["BASE_URL"] ?? "/") === "/" ? {} : { DOCUSAURUS_NO_PERSISTENT_CACHE: "true" };
+  const code = await runWithLines(process.execPath, args, observer, { ...nodeEnv(), ...cache, NODE_ENV: "production" });
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(join(root, "build"));
   writeFileSync(stamp, digest);
