@@ -53,7 +53,7 @@ function cacheDirectoryOf(name) {
 }
 
 /** @param {string} directory */
-function isCurrent(directory) {
+export function isCurrent(directory) {
   try {
     /** @type {Record<string, number>} */
     const sources = JSON.parse(readFileSync(join(directory, "sources.json"), "utf8"));
