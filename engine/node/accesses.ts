@@ -11,12 +11,12 @@ import { type Container, type RuntimeState, sandboxOf } from "./state.ts";
 
 type Change = Pick<Access, "how" | "name">;
 
-interface Step {
+interface AccessStep {
   readonly state: RuntimeState;
   readonly context: TaskContext;
 }
 
-interface NodeStep extends Step {
+interface NodeStep extends AccessStep {
   /** The files that the line found, with those that are derived from the node's Pods. */
   readonly originalVolumes: SortedMap<string, Volume>;
   /** The effects that its programs have emitted. */
@@ -50,7 +50,7 @@ export function logNodeAccesses(
 
 export function logContainerWrites(
   before: { readonly state: RuntimeState; readonly container: Container },
-  { state, container, context }: Step & { readonly container: Container },
+  { state, container, context }: AccessStep & { readonly container: Container },
 ): readonly AccessEffect[] {
   const sandbox = sandboxOf(state, container);
   if (sandbox === undefined) return [];

@@ -70,14 +70,14 @@ export function keepOutputOnSuspension<Result>(log: NonNullable<SuspendedStep["p
   }
 }
 
-type Step = (state: RuntimeState, message: unknown, moment: Moment) => Outcome<RuntimeState>;
+type RuntimeStep = (state: RuntimeState, message: unknown, moment: Moment) => Outcome<RuntimeState>;
 
 /** Runs a step, or suspends it at its first query that has no reply yet. */
 export function runOrSuspend(
   state: RuntimeState,
   step: Omit<SuspendedStep, "question">,
   moment: Moment,
-  run: Step,
+  run: RuntimeStep,
 ): Outcome<RuntimeState> {
   const { message, from, known } = step;
   if (known.length === 0) return catchSuspension(state, step, moment, () => run(state, message, moment));

@@ -29,10 +29,10 @@ function testOf(spec: ReadSpec): (line: LineSpan) => boolean {
   };
 }
 
-type Moment = SourceAnswer["moment"];
+type ReadMoment = SourceAnswer["moment"];
 
 /** A node runs a whole line in one step, which may change what it has read. So the world on either side of the step counts. */
-function momentTestOf(spec: NonNullable<ReadSpec["while"]>): (line: LineSpan, moment: Moment) => boolean {
+function momentTestOf(spec: NonNullable<ReadSpec["while"]>): (line: LineSpan, moment: ReadMoment) => boolean {
   const condition = conditionOf(spec, "");
   // Every move is graded with all the earlier lines.
   const known = new WeakMap<LineSpan["after"], Map<number, boolean>>();

@@ -1,7 +1,7 @@
 import { createHost } from "../workbench/worker/host.ts";
 import { drawCheck } from "../pictures/worker/lab-picture/serve.ts";
 import { evaluateNow } from "../workbench/worker/evaluate.ts";
-import type { Moment } from "../runtime/protocol/moment.ts";
+import type { LabMoment } from "../runtime/protocol/moment.ts";
 import { type Cluster, clusterSession } from "../runtime/client/cluster-session.ts";
 import type { Session } from "../runtime/protocol/session.ts";
 import { createStore } from "../runtime/client/store.ts";
@@ -14,7 +14,7 @@ export interface LocalSession extends Session {
 export function startLocal(
   lab: string,
   files: Readonly<Record<string, string>> = {},
-  moment?: Moment,
+  moment?: LabMoment,
   commands?: readonly string[],
 ): LocalSession {
   const store = createStore();

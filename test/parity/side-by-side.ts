@@ -3,7 +3,7 @@
 // Both clusters are made alike; each line runs in both at the same time. The lines are in test/parity/cheat-sheet, a file for each theme.
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import type { Step } from "./transcript/cheat-sheet.ts";
+import type { SheetStep } from "./transcript/cheat-sheet.ts";
 import {
   close,
   type KubectlWorkspace,
@@ -57,7 +57,7 @@ function compare(line: string, real: WorkspaceOutput, ours: WorkspaceOutput): Di
 /** Runs a step in both workspaces. Returns undefined for a step that writes a file. */
 async function runStep(
   workspaces: readonly KubectlWorkspace[],
-  step: Step,
+  step: SheetStep,
 ): Promise<readonly [WorkspaceOutput, WorkspaceOutput] | undefined> {
   if (step.kind !== "file") {
     const printed = await Promise.all(workspaces.map((workspace) => run(workspace, step.line)));
@@ -76,7 +76,7 @@ export interface Sheet {
 /** Runs one file of command lines with both clients. */
 export async function playSheet(
   kubectl: string,
-  sheet: { readonly id: string; readonly steps: readonly Step[]; readonly port: number; readonly line?: string },
+  sheet: { readonly id: string; readonly steps: readonly SheetStep[]; readonly port: number; readonly line?: string },
 ): Promise<Sheet> {
   const workspaces = await Promise.all([
     openWorkspace("kubectl", kubectl, sheet.port),

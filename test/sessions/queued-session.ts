@@ -1,6 +1,6 @@
 // A session with the worker's real host, in the test's thread.
 import type { TaskWork } from "../../src/runtime/protocol/exam.ts";
-import type { Moment } from "../../src/runtime/protocol/moment.ts";
+import type { LabMoment } from "../../src/runtime/protocol/moment.ts";
 import type { MomentOptions } from "../../src/runtime/protocol/session.ts";
 import { createStore } from "../../src/runtime/client/store.ts";
 import { createHost } from "../../src/workbench/worker/host.ts";
@@ -12,7 +12,7 @@ export interface QueuedSession extends ReturnType<typeof createStore> {
   readonly deliver: () => Promise<void>;
   readonly pass: (millis: number) => void;
   readonly command: (line: string, edited?: string) => void;
-  readonly moment: (options?: MomentOptions) => Promise<Moment | undefined>;
+  readonly moment: (options?: MomentOptions) => Promise<LabMoment | undefined>;
   readonly recording: () => Promise<string>;
   readonly work: () => Promise<readonly (TaskWork | null)[]>;
   readonly close: () => void;

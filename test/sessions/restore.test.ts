@@ -3,7 +3,7 @@ import { digest, ENGINE_VERSION, HELP_PATH, type Recording, replay } from "@work
 import { expect, test, vi } from "vitest";
 import { createHost } from "../../src/workbench/worker/host.ts";
 import { type LocalSession, startLocal } from "../../src/worker/local.ts";
-import { type Moment, readMoment, unpackMoment } from "../../src/runtime/protocol/moment.ts";
+import { type LabMoment, readMoment, unpackMoment } from "../../src/runtime/protocol/moment.ts";
 import { manualsOf } from "../../src/runtime/simulation/manuals.ts";
 
 // Only a browser's worker loads them.
@@ -11,7 +11,7 @@ vi.mock(import("../../src/runtime/simulation/manuals.ts"));
 
 const LAB = "probes/slow-starter";
 
-async function worked(): Promise<{ readonly session: LocalSession; readonly moment: Moment }> {
+async function worked(): Promise<{ readonly session: LocalSession; readonly moment: LabMoment }> {
   const session = startLocal(LAB);
   for (const line of ["kubectl create configmap one", "kubectl get pods --watch", "kubectl create configmap two"]) {
     session.command(line);
@@ -31,7 +31,7 @@ function printed(session: LocalSession, line: string): string {
   return text;
 }
 
-const isDifferent = (moment: Moment): unknown => startLocal(LAB, {}, moment).state().frame?.isReplayDifferent;
+const isDifferent = (moment: LabMoment): unknown => startLocal(LAB, {}, moment).state().frame?.isReplayDifferent;
 
 test("a link names its engine, and its digest is compared", async () => {
   const { moment } = await worked();
@@ -43,7 +43,7 @@ test("a link names its engine, and its digest is compared", async () => {
 test("a moment from another engine and another set-up keeps its commands and their effects", async () => {
   const { session, moment } = await worked();
   const { digest: _, ...kept } = moment;
-  const old: Moment = {
+  const old: LabMoment = {
     ...kept,
     engineVersion: "0.0.1",
     version: moment.version + 1,

@@ -5,13 +5,13 @@ import { claimLab } from "../../src/runtime/storage/claim-lab.ts";
 import type { Database } from "../../src/runtime/storage/database.ts";
 import { createMomentStore, type SavedMoment } from "../../src/runtime/storage/moment-store.ts";
 import { earlierWork, resultOf, withWork, workOn } from "../../src/runtime/storage/lab-versions.ts";
-import { type Moment, MOMENT_SCHEMA, packMoment } from "../../src/runtime/protocol/moment.ts";
+import { type LabMoment, MOMENT_SCHEMA, packMoment } from "../../src/runtime/protocol/moment.ts";
 import { createProgressStore } from "../../src/runtime/storage/progress-store.ts";
 import { mergeProgress, noProgress } from "../../src/runtime/storage/progress.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 
 const id = "probes/slow-starter";
-const moment: Moment = {
+const moment: LabMoment = {
   schema: MOMENT_SCHEMA,
   lab: id,
   version: 1,

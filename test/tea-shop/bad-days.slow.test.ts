@@ -24,9 +24,9 @@ function redIn(world: World, { lastSeconds, ...limits }: ShopLimits = {}): reado
   });
 }
 
-type Step = string | Fault | ((world: World) => Fault);
+type BadDayStep = string | Fault | ((world: World) => Fault);
 
-function play(start: World, ...steps: readonly Step[]): World {
+function play(start: World, ...steps: readonly BadDayStep[]): World {
   return steps.reduce<World>((world, step) => {
     if (typeof step === "string") return run(world, step);
     return inject(world, typeof step === "function" ? step(world) : step);
@@ -62,9 +62,9 @@ beforeAll(() => {
 
 interface Day {
   /** What the protected shop does first, and the unprotected one. */
-  readonly protect?: readonly Step[];
-  readonly expose?: readonly Step[];
-  readonly events: readonly Step[];
+  readonly protect?: readonly BadDayStep[];
+  readonly expose?: readonly BadDayStep[];
+  readonly events: readonly BadDayStep[];
   readonly limits?: ShopLimits;
   readonly red: readonly string[];
 }

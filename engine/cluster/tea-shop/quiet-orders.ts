@@ -12,7 +12,7 @@ import {
   receiveReport,
   saveSnapshot,
   sendReceipt,
-  type Step,
+  type PastWorkStep,
   storeOrder,
   takeReceipt,
 } from "../../node/applications/tea-shop/past-work.ts";
@@ -33,7 +33,7 @@ interface Server {
 interface Work {
   readonly at: Millis;
   readonly server: Server | undefined;
-  readonly step: Step;
+  readonly step: PastWorkStep;
 }
 
 /** Source: the defaults of RECEIPT_SECONDS and JOB_SECONDS, and a Pod's start. */

@@ -53,10 +53,7 @@ export interface Birth {
   readonly epochMillis: number;
 }
 
-/**
- * The circumstances of one step: all that a process may know about a message besides its content. It has nothing to do
- * with the `Moment` of src/runtime/protocol, which is a saved point in a lab's history.
- */
+/** The circumstances of one step: all that a process may know about a message besides its content. */
 export interface Moment {
   readonly now: Millis;
   readonly self: Address;

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import type { CniCall, CniHost, Range } from "./call.ts";
 import { hostLocal } from "./host-local.ts";
 
-type Step = Pick<CniCall, "container"> & Partial<Pick<CniCall, "verb" | "ip">>;
+type AllocationCall = Pick<CniCall, "container"> & Partial<Pick<CniCall, "verb" | "ip">>;
 
 /** The address or the refusal of each ADD. */
-function allocate(set: readonly Range[], steps: readonly (string | Step)[]): readonly (string | undefined)[] {
+function allocate(set: readonly Range[], steps: readonly (string | AllocationCall)[]): readonly (string | undefined)[] {
   let host = { reservations: {} } as CniHost;
   return steps.flatMap((step) => {
     const call = {

@@ -10,7 +10,7 @@ export interface Hop {
   /** The namespace, and the device where there is one. */
   readonly space: string;
   readonly device: string;
-  readonly step: Step;
+  readonly step: TraversalStep;
   readonly frame?: EthernetFrame;
   readonly packet?: Packet;
   /** The packet afterwards, where the step has changed it. */
@@ -29,7 +29,7 @@ export interface Hop {
 export type Hook = "PREROUTING" | "INPUT" | "FORWARD" | "OUTPUT" | "POSTROUTING";
 
 /** `out` and `in` are what a capture on the device sees; the hooks are those of netfilter. */
-export type Step = "out" | "in" | "bridge" | "neighbour" | "route" | "process" | Hook;
+export type TraversalStep = "out" | "in" | "bridge" | "neighbour" | "route" | "process" | Hook;
 
 export type Decision =
   | "sent"

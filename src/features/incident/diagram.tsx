@@ -17,13 +17,13 @@ import {
   wireTo,
 } from "./diagram-layout.ts";
 import { ApiServer, Customers, Entry, Pods, type PodState, type Tier } from "./diagram-shapes.tsx";
-import type { Fault, Moment } from "./replay-moment.ts";
+import type { Fault, DiagramMoment } from "./replay-moment.ts";
 import "../../pictures/drawings/kit/canvas/sheet.css";
 import "./diagram.lazy.css";
 
 interface Props {
   readonly diagram: Replay["diagram"];
-  readonly moment: Moment;
+  readonly moment: DiagramMoment;
 }
 
 /** Cool colors only, because red, amber and green mean health. */

@@ -2,9 +2,9 @@
 import type { Gauge } from "@workbook/labs";
 import type { Replay } from "./diagram-layout.ts";
 import { countsOf } from "./gauge-graph.tsx";
-import type { Moment } from "./replay-moment.ts";
+import type { DiagramMoment } from "./replay-moment.ts";
 
-export interface GaugeMoment extends Moment {
+export interface GaugeMoment extends DiagramMoment {
   readonly reading: Gauge["readings"][number] | undefined;
   readonly failingCalls: NonNullable<Replay["pods"][number]["failingCalls"]>;
 }

@@ -2,9 +2,9 @@
 import type { LiveMap } from "@workbook/labs";
 import { incidentReportText } from "./text/incident-report.ts";
 import type { Replay } from "./diagram-layout.ts";
-import type { Moment } from "./replay-moment.ts";
+import type { DiagramMoment } from "./replay-moment.ts";
 
-export interface LiveMoment extends Moment {
+export interface LiveMoment extends DiagramMoment {
   readonly sentences: readonly string[];
 }
 

@@ -19,7 +19,7 @@ interface Dot {
   readonly stopsShort: boolean;
 }
 
-export interface Moment {
+export interface DiagramMoment {
   readonly request: Request | undefined;
   readonly badge: "check" | "pause" | "cross" | undefined;
   readonly wires: Readonly<Partial<Record<DiagramPart, "passed" | "slow" | "broken">>>;
@@ -45,7 +45,7 @@ export const SLOW_MILLIS = 500;
  * `wireMillis` is how much of the replay's time a dot takes for one wire, or 0 for no motion. A dot sets off early, so
  * that it arrives when its request is counted.
  */
-export function momentAt({ diagram, requests, pods }: Replay, time: number, wireMillis: number): Moment {
+export function momentAt({ diagram, requests, pods }: Replay, time: number, wireMillis: number): DiagramMoment {
   const parts = partsOf(diagram);
   const past = requests.filter(({ at }) => at <= time);
   const request = past.at(-1);
@@ -72,7 +72,7 @@ export function momentAt({ diagram, requests, pods }: Replay, time: number, wire
   };
 }
 
-function badgeOf({ failure, millis }: Request): Moment["badge"] {
+function badgeOf({ failure, millis }: Request): DiagramMoment["badge"] {
   if (failure !== undefined) return "cross";
   return millis >= SLOW_MILLIS ? "pause" : "check";
 }
@@ -87,7 +87,7 @@ function isBroken({ failure }: Request, part: DiagramPart): boolean {
   return failure?.part === part && !failure.isInside;
 }
 
-function wiresOf(request: Request, parts: readonly DiagramPart[]): Moment["wires"] {
+function wiresOf(request: Request, parts: readonly DiagramPart[]): DiagramMoment["wires"] {
   // If no tier logged the slow call, it may be any of them.
   const isSlow = (part: DiagramPart): boolean => badgeOf(request) === "pause" && part === (request.delay?.part ?? part);
   const stateOf = (part: DiagramPart): "slow" | "passed" => (isSlow(part) ? "slow" : "passed");

@@ -10,7 +10,7 @@ import type { Failure } from "./diagram-layout.ts";
 import { Diagram } from "./diagram.tsx";
 import { GaugeBars, GaugeFacts, GaugeLegend, startOf } from "./gauge-graph.tsx";
 import { gaugeMomentAt } from "./gauge-moment.ts";
-import { type Moment, momentAt, SLOW_MILLIS } from "./replay-moment.ts";
+import { type DiagramMoment, momentAt, SLOW_MILLIS } from "./replay-moment.ts";
 import { Legend, RequestBars, resultText } from "./request-graph.tsx";
 import type { Playhead } from "./use-playhead.ts";
 import "./ending.lazy.css";
@@ -63,7 +63,7 @@ function GaugeCaption({ replay, time }: Pick<Postmortem, "replay"> & { readonly 
 
 type Application = Postmortem["replay"]["diagram"];
 
-function Outcome({ request, diagram }: Pick<Moment, "request"> & { readonly diagram: Application }): ReactNode {
+function Outcome({ request, diagram }: Pick<DiagramMoment, "request"> & { readonly diagram: Application }): ReactNode {
   if (request === undefined) return null;
   const { failure, delay, result, millis } = request;
   const duration = formatDuration(millis);

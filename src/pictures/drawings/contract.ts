@@ -2,7 +2,7 @@
 // Its component draws that JSON on the page, without the engine. docs/contributing/drawings.md says how to add one.
 import type { World } from "@workbook/engine";
 import type { Execution, Lab, PictureOptions } from "@workbook/labs";
-import type { Explorable, Moment, Picture, Snapshot, Values } from "../../runtime/protocol/explorable.ts";
+import type { Explorable, FactsAtShare, Picture, Snapshot, Values } from "../../runtime/protocol/explorable.ts";
 import type { Measure } from "../../runtime/protocol/lab-picture.ts";
 import type { Size } from "../views/geometry.ts";
 import type { Sight } from "./reading/sight.ts";
@@ -87,7 +87,7 @@ export interface PictureResult<Content> {
   /** What a figure's results can ask about the end of the run. */
   readonly facts?: Values;
   /** The facts that counters show during the run, in order. The first moment is at share 0. */
-  readonly moments?: readonly Moment[];
+  readonly moments?: readonly FactsAtShare[];
   /** The share of the run at which the picture shows the outcome. The verdict waits for it. */
   readonly reveal?: number;
 }

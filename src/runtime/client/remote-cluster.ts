@@ -1,7 +1,7 @@
 // A cluster in a worker. If the worker gets stuck, another one goes on from a checkpoint, without the input that may be the cause.
 import { noticesText } from "../../text/notices.ts";
 import { isLook } from "../protocol/command-summary.ts";
-import type { Moment } from "../protocol/moment.ts";
+import type { LabMoment } from "../protocol/moment.ts";
 import type { ClusterInput, ClusterStart } from "../protocol/protocol.ts";
 import type { SessionFrame } from "../protocol/session.ts";
 import { failureIn } from "./call-once.ts";
@@ -39,7 +39,7 @@ export function startCluster(start: ClusterStart, store: Store): RemoteCluster {
   let isDetached = false;
   let worker: EngineWorker;
   let post: (input: ClusterInput) => void;
-  let checkpoint: Moment | undefined;
+  let checkpoint: LabMoment | undefined;
   /** What was sent after the request for the checkpoint. */
   let later: readonly ClusterInput[] = [];
   let restartsLeft = RESTARTS_MAX;

@@ -9,7 +9,7 @@ export type Values = Readonly<Record<string, unknown>>;
 export type NameColors = Readonly<Record<string, string>>;
 
 /** The facts that hold from a share of a run onward. */
-export interface Moment {
+export interface FactsAtShare {
   readonly share: number;
   readonly facts: Values;
 }
@@ -115,7 +115,7 @@ export interface Snapshot {
   readonly values: Values;
   /** The facts at `now`, if that is before the end. */
   readonly current?: Values;
-  readonly moments?: readonly Moment[];
+  readonly moments?: readonly FactsAtShare[];
   /** The share of the run at which its pictures have shown the outcome. */
   readonly reveal?: number | undefined;
   readonly commands: readonly ShownCommand[];

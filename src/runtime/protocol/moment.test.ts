@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { chooseStartState } from "../storage/start-state.ts";
 import { startLocal } from "../../worker/local.ts";
-import { type Moment, packMoment, readMoment, unpackMoment } from "./moment.ts";
+import { type LabMoment, packMoment, readMoment, unpackMoment } from "./moment.ts";
 
-async function lived(): Promise<Moment> {
+async function lived(): Promise<LabMoment> {
   const session = startLocal("probes/slow-starter");
   session.command("kubectl apply -f app.yaml");
   session.setPace(20);
@@ -70,7 +70,12 @@ test("days between a lab's start and the first input are not simulated", async (
 async function openedWith(input: object): ReturnType<typeof chooseStartState> {
   const inputs = [{ step: 0, at: 0, ...input }];
   const moment = { schema: "workbook.moment/v1", lab: "a", version: 1, steps: 1, now: 1, typed: [], inputs };
-  return chooseStartState({ lab: "a", link: await packMoment(moment as Moment), kept: undefined, commands: undefined });
+  return chooseStartState({
+    lab: "a",
+    link: await packMoment(moment as LabMoment),
+    kept: undefined,
+    commands: undefined,
+  });
 }
 
 test.each([

@@ -13,7 +13,7 @@ import { upgradeMoment } from "./upgrade-moment.ts";
  * its time and step count. Replaying them on the lab's starting world recreates the same cluster. A reload, a share
  * link and an exam's stored tasks all work this way.
  */
-export interface Moment extends Pick<Recording, "engineVersion" | "inputs" | "steps" | "now"> {
+export interface LabMoment extends Pick<Recording, "engineVersion" | "inputs" | "steps" | "now"> {
   readonly schema: typeof MOMENT_SCHEMA;
   readonly lab: string;
   readonly version: number;
@@ -29,14 +29,14 @@ export interface Moment extends Pick<Recording, "engineVersion" | "inputs" | "st
   /** In a shared moment: the answers to the lab's questions, if there are any. */
   readonly answers?: Answers;
   /** Never in a shared moment: the history that this one has replaced after the time `from`, which is the way back. */
-  readonly replaced?: { readonly from: number; readonly moment: Moment } | undefined;
+  readonly replaced?: { readonly from: number; readonly moment: LabMoment } | undefined;
 }
 
 export const MOMENT_SCHEMA = "workbook.moment/v1";
 export const RECORDING_SCHEMA = "workbook.recording/v1";
 
 /** The release whose topology a chapter's stored cluster has. */
-export function releaseOf({ startedIn, engineVersion }: Moment): string {
+export function releaseOf({ startedIn, engineVersion }: LabMoment): string {
   return startedIn ?? engineVersion;
 }
 
@@ -48,7 +48,7 @@ export const HISTORY_MILLIS_MAX: number = 48 * 3_600_000;
 const PAST_MILLIS_MAX = 2 ** 31;
 
 /** Parses stored or received text. Returns undefined unless it is a valid moment within the replay limits. */
-export function readMoment(text: string): Moment | undefined {
+export function readMoment(text: string): LabMoment | undefined {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -59,7 +59,7 @@ export function readMoment(text: string): Moment | undefined {
 }
 
 /** The same for parsed JSON of any release. A way back that cannot be replayed is left out. */
-export function parseMoment(value: unknown): Moment | undefined {
+export function parseMoment(value: unknown): LabMoment | undefined {
   if (!isRecord(value)) return undefined;
   const { replaced, ...moment } = upgradeMoment(value);
   if (!isMoment(moment)) return undefined;
@@ -67,7 +67,7 @@ export function parseMoment(value: unknown): Moment | undefined {
   return typeof from === "number" && isMoment(other) ? { ...moment, replaced: { from, moment: other } } : moment;
 }
 
-export function isMoment(value: unknown): value is Moment {
+export function isMoment(value: unknown): value is LabMoment {
   if (!isRecord(value) || value["schema"] !== MOMENT_SCHEMA || typeof value["lab"] !== "string") return false;
   const { version, steps, now, inputs, typed } = value;
   if (![version, steps, now].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)) return false;
@@ -127,7 +127,7 @@ const LINK_REPLICAS_MAX = 300;
 /** The first input that asks for too many replicas, counted from 1. */
 export type ReplicaExcess = Readonly<Record<"step" | "replicas" | "limit", number>>;
 
-export function findReplicaExcess({ inputs }: Moment): ReplicaExcess | undefined {
+export function findReplicaExcess({ inputs }: LabMoment): ReplicaExcess | undefined {
   const counts = inputs.flatMap((input, index) =>
     [...JSON.stringify(input).matchAll(/(?:--replicas[= ]|(?:replicas|minReplicas|parallelism)[\\"]*: *)(\d+)/g)].map(
       ([, count]) => ({ step: index + 1, replicas: Number(count), limit: LINK_REPLICAS_MAX }),
@@ -137,12 +137,12 @@ export function findReplicaExcess({ inputs }: Moment): ReplicaExcess | undefined
 }
 
 /** Encodes a moment for a URL. */
-export function packMoment(moment: Moment): Promise<string> {
+export function packMoment(moment: LabMoment): Promise<string> {
   return packJson(moment);
 }
 
 /** The moment in a link, or undefined when the link is damaged. */
-export async function unpackMoment(text: string): Promise<Moment | undefined> {
+export async function unpackMoment(text: string): Promise<LabMoment | undefined> {
   const json = await unpackJson(text);
   const moment = json === undefined ? undefined : readMoment(json);
   // Only the history itself is checked for too many replicas.

@@ -5,7 +5,7 @@ import type { Fault } from "@workbook/engine";
 import type { FailureTarget } from "@workbook/labs";
 import type { TaskWork } from "./exam.ts";
 import type { Sighting } from "./lab-picture.ts";
-import type { Moment } from "./moment.ts";
+import type { LabMoment } from "./moment.ts";
 import type {
   ExplanationSubject,
   Causes,
@@ -37,7 +37,7 @@ export interface ClusterStart {
   readonly lab: string;
   readonly files: Readonly<Record<string, string>>;
   /** The moment to resume from. */
-  readonly moment?: Moment | undefined;
+  readonly moment?: LabMoment | undefined;
   /** The files of a complete moment that later moments leave out again. */
   readonly unsavedFiles?: SessionFrame["unsavedFiles"];
   /** The editor that was open at that moment. */
@@ -72,7 +72,7 @@ export interface ClusterQueries {
   readonly typed: () => readonly string[];
   readonly complete: (line: { readonly text: string; readonly cursor: number }) => Completion;
   readonly explain: (about: ExplanationSubject) => Causes;
-  readonly moment: (options?: MomentOptions) => Moment;
+  readonly moment: (options?: MomentOptions) => LabMoment;
   readonly recording: () => string;
   /** What was done in each task of a mock exam. */
   readonly work: () => readonly (TaskWork | null)[];

@@ -5,7 +5,7 @@ import type { Gauge, LiveMap, Mark, RequestSpan, RunSummary, TranscriptLine } fr
 import type { EvaluationOutcome, EvaluationRequest, OnProgress } from "./evaluation.ts";
 import type { Picture, Snapshot } from "./explorable.ts";
 import type { CheckedDrawing, RunRequest, Sighting } from "./lab-picture.ts";
-import type { Moment } from "./moment.ts";
+import type { LabMoment } from "./moment.ts";
 import type { ViewRequest } from "./view-request.ts";
 import type { Wait } from "./wait.ts";
 
@@ -71,7 +71,7 @@ export interface Session {
   /** The lab's picture at the moment shown, as the JSON of a `LabDrawing`, or of `null` while there is nothing to draw. */
   picture(hints: readonly string[]): Promise<ViewResult>;
   /** Returns the history since the lab began, for saving or sharing. */
-  moment(options?: MomentOptions): Promise<Moment | undefined>;
+  moment(options?: MomentOptions): Promise<LabMoment | undefined>;
   /** Topology, seed and inputs: enough to have the same world again. */
   recording(): Promise<string>;
   close(): void;
@@ -158,7 +158,7 @@ export interface SessionFrame {
   /** The state of the last of them, in any terminal. */
   readonly lastCommand?: "running" | "ended" | "failed" | undefined;
   /** Only in the frame in which a command has ended, so that it is stored before the prompt is back. */
-  readonly moment?: Moment;
+  readonly moment?: LabMoment;
   /** In the same frame of a lab with a picture, so that the command's evaluation need not ask for it. */
   readonly seen?: readonly Sighting[] | undefined;
   /** Whether the cluster was restored from a moment and differs from the one that was recorded. */

@@ -1,6 +1,6 @@
 import type { Manuals, World } from "@workbook/engine";
 import type { Lab, Playing, RunSummary } from "@workbook/labs";
-import type { Moment } from "../protocol/moment.ts";
+import type { LabMoment } from "../protocol/moment.ts";
 import type { OpenEditor, Pace, ReplayDrawing } from "../protocol/session.ts";
 import type { Sighting } from "../protocol/lab-picture.ts";
 import type { Story } from "../protocol/story.ts";
@@ -27,7 +27,7 @@ interface SideTerminal {
 }
 
 /** A whole history, and the time after which another one has replaced it. */
-export interface ReplacedHistory extends NonNullable<Moment["replaced"]> {
+export interface ReplacedHistory extends NonNullable<LabMoment["replaced"]> {
   /** Absent after a reload, which leaves only the moment to replay. */
   readonly worlds?: Readonly<Pick<LabState, "head" | "timeline" | "typed" | "story">>;
 }

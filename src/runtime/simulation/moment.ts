@@ -12,7 +12,7 @@ import {
   resume,
   type World,
 } from "@workbook/engine";
-import { HISTORY_MILLIS_MAX, type Moment, MOMENT_SCHEMA } from "../protocol/moment.ts";
+import { HISTORY_MILLIS_MAX, type LabMoment, MOMENT_SCHEMA } from "../protocol/moment.ts";
 import type { MomentOptions } from "../protocol/session.ts";
 import type { LabState } from "./lab-state.ts";
 import { asJob } from "./run.ts";
@@ -22,7 +22,7 @@ import { withMark, worldAt } from "./timeline.ts";
 import { isUnsavedWrite } from "./unsaved-files.ts";
 import { type TypedCommand, withEnd, withInterrupt } from "../protocol/command-log.ts";
 
-export function momentOf(state: LabState, { isShared = false, isComplete = false }: MomentOptions = {}): Moment {
+export function momentOf(state: LabState, { isShared = false, isComplete = false }: MomentOptions = {}): LabMoment {
   const { lab, setUp, head, typed, story, replaced } = state;
   const { engineVersion, inputs, steps, now } = record(head);
   return {
@@ -58,7 +58,7 @@ function withoutOverwrittenEdits(inputs: readonly Input[]): readonly Input[] {
 }
 
 /** A fresh lab, advanced to a moment. The moment may come from another engine or another version of the lab. */
-export function restoreFromMoment(fresh: LabState, saved: Moment): LabState {
+export function restoreFromMoment(fresh: LabState, saved: LabMoment): LabState {
   const moment = withoutLongWait(saved, fresh.origin);
   const { engineVersion, story } = moment;
   const commandByInput = typedByInput(moment);
@@ -79,7 +79,7 @@ export function restoreFromMoment(fresh: LabState, saved: Moment): LabState {
 }
 
 /** Only the lab knows when its set-up ends. A history that begins days later starts there instead, so that its replay stays short. */
-function withoutLongWait(moment: Moment, origin: number): Moment {
+function withoutLongWait(moment: LabMoment, origin: number): LabMoment {
   const { inputs, now, typed, story } = moment;
   const wait = (inputs[0]?.at ?? now) - origin;
   if (wait <= HISTORY_MILLIS_MAX) return moment;
@@ -97,7 +97,7 @@ function withoutLongWait(moment: Moment, origin: number): Moment {
 }
 
 /** Pairs the inputs with the commands that the learner typed. Commands that the lab's faults ran have no partner. */
-function typedByInput({ inputs, typed }: Moment): ReadonlyMap<Input, TypedCommand> {
+function typedByInput({ inputs, typed }: LabMoment): ReadonlyMap<Input, TypedCommand> {
   const commands = typed.filter(({ command }) => command > 0);
   const pairs = new Map<Input, TypedCommand>();
   for (const input of inputs) {
@@ -109,7 +109,7 @@ function typedByInput({ inputs, typed }: Moment): ReadonlyMap<Input, TypedComman
 
 /** The typed commands with the numbers and start times that they had in the replay. */
 function alignWithReplay(
-  moment: Moment,
+  moment: LabMoment,
   commandByInput: ReadonlyMap<Input, TypedCommand>,
   worlds: readonly World[],
 ): LabState["typed"] {

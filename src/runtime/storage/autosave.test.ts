@@ -2,7 +2,7 @@ import { afterEach, expect, test } from "vitest";
 import { startAutosave } from "./autosave.ts";
 import type { SavedMoment } from "./moment-store.ts";
 import { type LocalSession, startLocal } from "../../worker/local.ts";
-import type { Moment } from "../protocol/moment.ts";
+import type { LabMoment } from "../protocol/moment.ts";
 
 const LAB = "probes/slow-starter";
 const settled = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
@@ -22,7 +22,7 @@ function lived(): { readonly session: LocalSession; readonly keeper: ReturnType<
   return { session, keeper };
 }
 
-const kept = (): Moment | undefined => stored.at(-1)?.moment;
+const kept = (): LabMoment | undefined => stored.at(-1)?.moment;
 
 test("a command that has ended is kept at once", async () => {
   const { session } = lived();

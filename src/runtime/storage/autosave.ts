@@ -1,6 +1,6 @@
 import type { Drafts } from "../protocol/draft.ts";
 import type { SavedMoment } from "./moment-store.ts";
-import type { Moment } from "../protocol/moment.ts";
+import type { LabMoment } from "../protocol/moment.ts";
 import type { Session } from "../protocol/session.ts";
 
 /** How often the history is saved while only the clock advances. */
@@ -14,7 +14,7 @@ export interface Autosave {
 
 interface AutosaveOptions {
   readonly session: Pick<Session, "state" | "subscribe">;
-  readonly moment: () => Promise<Moment | undefined>;
+  readonly moment: () => Promise<LabMoment | undefined>;
   readonly transcript: { readonly text: string };
   readonly drafts?: Drafts;
   readonly store: (saved: SavedMoment) => void;
@@ -49,7 +49,7 @@ export function startAutosave({
   };
   // A draft is stored with the last known moment, because a page that is closing cannot wait for the worker.
   const stopDrafts = drafts?.subscribe(storeLatest);
-  const save = async (known?: Moment): Promise<void> => {
+  const save = async (known?: LabMoment): Promise<void> => {
     const { frame } = session.state();
     const fingerprint = `${frame?.latest} ${frame?.ended} ${transcript.text.length} ${fileChanges}`;
     if (frame === undefined || (fingerprint === savedFingerprint && known === undefined)) return;

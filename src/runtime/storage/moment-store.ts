@@ -1,7 +1,7 @@
 import { ignoreErrors } from "./ignore-errors.ts";
 import { type Database, openDatabase } from "./database.ts";
 import { type EditorDraft, isDraft } from "../protocol/draft.ts";
-import { type Moment, parseMoment } from "../protocol/moment.ts";
+import { type LabMoment, parseMoment } from "../protocol/moment.ts";
 import { requestPersistence } from "./persistence.ts";
 import { type ProgressStore, progressStore } from "./progress-store.ts";
 import { isRecord } from "../protocol/record.ts";
@@ -9,7 +9,7 @@ import { commandsOfFirstFormat, upgradeTabMoment } from "./upgrade/tab-moments.t
 
 /** A lab as it was when the page was left: the cluster's history and the terminal's text. */
 export interface SavedMoment {
-  readonly moment: Moment;
+  readonly moment: LabMoment;
   readonly transcript: string;
   /** The typed commands at that time, as `commands.sh` has them. */
   readonly commands: readonly string[];

@@ -1,10 +1,10 @@
 import type { EditorDraft } from "../protocol/draft.ts";
 import type { SavedMoment } from "./moment-store.ts";
-import { type ReplicaExcess, findReplicaExcess, type Moment, unpackMoment } from "../protocol/moment.ts";
+import { type ReplicaExcess, findReplicaExcess, type LabMoment, unpackMoment } from "../protocol/moment.ts";
 
 /** What a lab starts from when it is opened. */
 export interface LabStartState {
-  readonly moment?: Moment;
+  readonly moment?: LabMoment;
   readonly draft?: EditorDraft | undefined;
   /** Saved commands that rebuild the cluster where no moment matches them, as after an import. */
   readonly commands?: readonly string[];

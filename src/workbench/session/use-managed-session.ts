@@ -9,7 +9,7 @@ import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
 import { type Autosave, startAutosave } from "../../runtime/storage/autosave.ts";
 import type { SavedMoment } from "../../runtime/storage/moment-store.ts";
-import type { Moment } from "../../runtime/protocol/moment.ts";
+import type { LabMoment } from "../../runtime/protocol/moment.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
 import type { BestWork } from "../../runtime/storage/progress.ts";
 import { startRemote } from "../../runtime/client/remote.ts";
@@ -195,12 +195,12 @@ export async function momentIn(
   session: Session,
   card: BenchCard,
   options?: { readonly isShared: boolean },
-): Promise<Moment | undefined> {
+): Promise<LabMoment | undefined> {
   const moment = await session.moment(options);
   return moment && withVersion(moment, card);
 }
 
 /** The version of a chapter's cluster follows from its files, which the cluster itself does not know. */
-function withVersion(moment: Moment, { version, startedIn }: BenchCard): Moment {
+function withVersion(moment: LabMoment, { version, startedIn }: BenchCard): LabMoment {
   return isFreeCluster(moment.lab) ? moment : { ...moment, version, startedIn };
 }

@@ -1,7 +1,7 @@
 // Where a screen keeps the work on its lab. A screen gets its store with its session, and has no other for as long as it
 // is mounted. A guest, who has opened someone's link, gets one in memory, and so cannot change their own work.
 import type { BenchCard } from "../../runtime/protocol/card.ts";
-import type { Moment } from "../../runtime/protocol/moment.ts";
+import type { LabMoment } from "../../runtime/protocol/moment.ts";
 import { NO_BOOKMARK, readBookmark, storeBookmark } from "../../runtime/storage/bookmark.ts";
 import { claimLab } from "../../runtime/storage/claim-lab.ts";
 import { readLastFailure, storeLastFailure } from "../../runtime/storage/last-failure.ts";
@@ -41,7 +41,7 @@ export function browserWorkStore(): WorkStore {
 }
 
 /** It starts with the link's answers. The cluster brings the files and the commands. */
-export function guestWorkStore(card: BenchCard, { answers }: Moment): WorkStore {
+export function guestWorkStore(card: BenchCard, { answers }: LabMoment): WorkStore {
   const progress = createMemoryStore();
   if (answers !== undefined) saveLab(progress, card, { answers });
   let project: Project | undefined;

@@ -4,7 +4,7 @@ import type { DemonstrationFrame, Session } from "../../runtime/protocol/session
 /** How long a step stays on the screen: long enough to read a line, or to see time pass. */
 const DWELL_MILLIS = { acting: 1100, waiting: 150, over: 150 };
 
-interface Step {
+interface PlaybackStep {
   /** The simulated time. */
   readonly now: number;
   /** How much of the transcript has been printed. */
@@ -15,13 +15,13 @@ interface Step {
 
 export interface RecordedRun {
   readonly shown: DemonstrationFrame;
-  readonly steps: readonly Step[];
-  readonly last: Step;
+  readonly steps: readonly PlaybackStep[];
+  readonly last: PlaybackStep;
 }
 
 /** Returns a function that cancels it. A drawing contains its whole run, and needs no further steps. */
 export function recordRun(session: Session, run: number, onRecorded: (recorded: RecordedRun) => void): () => void {
-  const steps: Step[] = [];
+  const steps: PlaybackStep[] = [];
   const stop = session.subscribe(() => {
     const { frame } = session.state();
     const shown = frame?.demonstration;
@@ -42,6 +42,6 @@ export function recordRun(session: Session, run: number, onRecorded: (recorded: 
   return stop;
 }
 
-export function stepAt({ steps, last }: RecordedRun, share: number): Step {
+export function stepAt({ steps, last }: RecordedRun, share: number): PlaybackStep {
   return steps.find(({ endMillis }) => endMillis > share * last.endMillis) ?? last;
 }

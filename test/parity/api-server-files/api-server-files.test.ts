@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { valueOf } from "../../../engine/clients/etcdctl/values.ts";
 import { encodeBase64 } from "../../../engine/foundations/formats/encoding/base64.ts";
-import { AUDIT, BROKEN, ENCRYPTION, type Step } from "./cases.ts";
+import { AUDIT, BROKEN, ENCRYPTION, type ApiServerStep } from "./cases.ts";
 import { openFiles, replay, type RecordedStepResult } from "./replay.ts";
 
 function recorded<Line>(name: string): Line[] {
@@ -40,7 +40,7 @@ function outcomeOf({ code, body, value, isWritten }: RecordedStepResult): unknow
   return isWritten ?? [code, body?.message ?? body?.kind, body?.items?.length];
 }
 
-function labeled(steps: readonly Step[], outcomes: readonly unknown[]): unknown[] {
+function labeled(steps: readonly ApiServerStep[], outcomes: readonly unknown[]): unknown[] {
   return steps.map((step, at) => [at, JSON.stringify(step).slice(0, 100), outcomes[at]]);
 }
 

@@ -16,7 +16,7 @@ export interface Request {
   readonly as?: "anonymous" | "token" | "wrong-token";
 }
 
-export type Step =
+export type ApiServerStep =
   | { readonly start: Start }
   | { readonly request: Request }
   /** Reads the value of an etcd key. */
@@ -125,12 +125,12 @@ export const BROKEN: readonly Start[] = [
 ];
 
 const CORE = "/api/v1/namespaces/default";
-const get = (url: string, more: Partial<Request> = {}): Step => ({ request: { method: "GET", url, ...more } });
-const post = (url: string, body: unknown, more: Partial<Request> = {}): Step => ({
+const get = (url: string, more: Partial<Request> = {}): ApiServerStep => ({ request: { method: "GET", url, ...more } });
+const post = (url: string, body: unknown, more: Partial<Request> = {}): ApiServerStep => ({
   request: { method: "POST", url, body, ...more },
 });
-const remove = (url: string, body?: unknown): Step => ({ request: { method: "DELETE", url, body } });
-const patch = (url: string, body: unknown): Step => ({
+const remove = (url: string, body?: unknown): ApiServerStep => ({ request: { method: "DELETE", url, body } });
+const patch = (url: string, body: unknown): ApiServerStep => ({
   request: { method: "PATCH", url, body, headers: { "content-type": "application/merge-patch+json" } },
 });
 const object = (kind: string, name: string, fields: object = {}): object => ({
@@ -139,12 +139,12 @@ const object = (kind: string, name: string, fields: object = {}): object => ({
   metadata: { name },
   ...fields,
 });
-const secret = (name: string): Step =>
+const secret = (name: string): ApiServerStep =>
   post(`${CORE}/secrets`, object("Secret", name, { stringData: { pin: "marmalade" } }));
-const stored = (plural: string, name: string): Step => ({ stored: `/registry/${plural}/default/${name}` });
-const replace = (name: string): Step => ({ replace: `${CORE}/secrets/${name}` });
-const rewrite = (name: string): readonly Step[] => [replace(name), stored("secrets", name), replace(name)];
-const secretsWith = (...providers: string[]): Step => ({
+const stored = (plural: string, name: string): ApiServerStep => ({ stored: `/registry/${plural}/default/${name}` });
+const replace = (name: string): ApiServerStep => ({ replace: `${CORE}/secrets/${name}` });
+const rewrite = (name: string): readonly ApiServerStep[] => [replace(name), stored("secrets", name), replace(name)];
+const secretsWith = (...providers: string[]): ApiServerStep => ({
   start: encrypting(configuration(rule("secrets", ...providers))),
 });
 const RICH_METADATA = {
@@ -160,7 +160,7 @@ const RICH_METADATA = {
 const GCM = provider("aesgcm", key("two", "b", 16));
 const BOX = provider("secretbox", key("three", "c"));
 
-const PLAIN: readonly Step[] = [
+const PLAIN: readonly ApiServerStep[] = [
   secret("plain"),
   stored("secrets", "plain"),
   post(`${CORE}/secrets`, { metadata: RICH_METADATA, immutable: true, data: { z: "/wAK", a: "" }, type: "x/y" }),
@@ -177,7 +177,7 @@ const PLAIN: readonly Step[] = [
   replace("plain"),
 ];
 
-export const ENCRYPTION: readonly Step[] = [
+export const ENCRYPTION: readonly ApiServerStep[] = [
   ...PLAIN,
   {
     start: encrypting(
@@ -278,7 +278,7 @@ const AUDIT_POLICY = `${policy(
   "{level: Metadata}",
 )}omitManagedFields: true\n`;
 
-export const AUDIT: readonly Step[] = [
+export const AUDIT: readonly ApiServerStep[] = [
   { start: auditing(AUDIT_POLICY) },
   get("/version"),
   get("/livez/ping"),

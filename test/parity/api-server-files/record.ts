@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request as httpsRequest } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
-import { AUDIT, BROKEN, ENCRYPTION, type Request, type Start, type Step } from "./cases.ts";
+import { AUDIT, BROKEN, ENCRYPTION, type Request, type Start, type ApiServerStep } from "./cases.ts";
 
 const [directory = "", port = "6943"] = process.argv.slice(2);
 const files = `${directory}/files`;
@@ -72,7 +72,7 @@ function auditLines(): string[] {
   return existsSync(`${files}/audit.log`) ? readFileSync(`${files}/audit.log`, "utf8").split("\n").slice(0, -1) : [];
 }
 
-async function run(step: Step): Promise<object> {
+async function run(step: ApiServerStep): Promise<object> {
   if ("start" in step) {
     await stopServer();
     server = spawn("kube-apiserver", argumentsFor(step.start), { stdio: "ignore" });
@@ -112,7 +112,7 @@ async function replace(url: string): Promise<{ isWritten: boolean }> {
   return { isWritten: before !== after };
 }
 
-async function runAll(steps: readonly Step[]): Promise<object[]> {
+async function runAll(steps: readonly ApiServerStep[]): Promise<object[]> {
   const results = [];
   for (const step of steps) results.push(await run(step));
   return results;

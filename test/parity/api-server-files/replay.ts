@@ -14,7 +14,7 @@ import { openServerFiles } from "../../../engine/node/component-startup/server-f
 import { type Disk, withFile } from "../../../engine/node/os/files/file-system.ts";
 import type { TaskContext } from "../../../engine/node/os/processes/task.ts";
 import { freshCluster, programs as apiPrograms, receivedMessages } from "../api-world.ts";
-import type { Request, Start, Step } from "./cases.ts";
+import type { Request, Start, ApiServerStep } from "./cases.ts";
 
 /** The result of a step, as record.ts writes it. */
 export interface RecordedStepResult {
@@ -66,7 +66,7 @@ interface Session {
   token: string;
 }
 
-export function replay(steps: readonly Step[]): RecordedStepResult[] {
+export function replay(steps: readonly ApiServerStep[]): RecordedStepResult[] {
   const world = spawn(freshCluster(), { address: CONTAINER, program: "container", settings: {} }, programs);
   const session: Session = { world, token: "" };
   const log = (): string => get(session.world.residents, CONTAINER)?.state as string;
@@ -77,7 +77,7 @@ export function replay(steps: readonly Step[]): RecordedStepResult[] {
   });
 }
 
-function take(session: Session, step: Step): RecordedStepResult {
+function take(session: Session, step: ApiServerStep): RecordedStepResult {
   if ("request" in step) return request(session, step.request);
   if ("replace" in step) {
     const old = request(session, { method: "GET", url: step.replace }).body as Body;

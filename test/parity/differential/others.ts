@@ -218,9 +218,9 @@ function patchWithDirective(object: KubernetesObject, _: Vocabulary, random: Fuz
 }
 
 /** A field's name, or the keys of an item in a list. */
-type Step = string | Readonly<Record<string, unknown>>;
+type FieldStep = string | Readonly<Record<string, unknown>>;
 
-function holdersIn(value: unknown, path: readonly Step[] = []): readonly (readonly Step[])[] {
+function holdersIn(value: unknown, path: readonly FieldStep[] = []): readonly (readonly FieldStep[])[] {
   if (Array.isArray(value)) {
     return value.flatMap((item: unknown) => {
       if (typeof item !== "object" || item === null) return [];
@@ -235,13 +235,13 @@ function holdersIn(value: unknown, path: readonly Step[] = []): readonly (readon
   return [path, ...Object.entries(value).flatMap(([key, part]) => holdersIn(part, [...path, key]))];
 }
 
-function buildPatch([step, ...rest]: readonly Step[], random: FuzzRandom): unknown {
+function buildPatch([step, ...rest]: readonly FieldStep[], random: FuzzRandom): unknown {
   if (step === undefined) return random.pick(leaves);
   if (typeof step === "string") return { [step]: inList(rest, random) };
   return { ...step, ...(buildPatch(rest, random) as object) };
 }
 
-function inList(rest: readonly Step[], random: FuzzRandom): unknown {
+function inList(rest: readonly FieldStep[], random: FuzzRandom): unknown {
   const inner = buildPatch(rest, random);
   return typeof rest[0] === "object" ? [inner, ...(random.oneIn(6) ? [{ $patch: "replace" }] : [])] : inner;
 }

@@ -10,7 +10,7 @@
  * with `.row.column` for a cell and `*` for every row. An answer of several parts lists them in the lab's order, or as `left:right` for a matching
  * question. Other lines are comments.
  */
-export interface Step {
+export interface SessionStep {
   readonly command: string;
   readonly output: string;
   /** The readings and comments that follow. */
@@ -19,7 +19,7 @@ export interface Step {
 
 export interface Session {
   readonly head: readonly string[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly SessionStep[];
 }
 
 export function parseSession(text: string): Session {

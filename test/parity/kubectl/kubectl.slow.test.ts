@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { firstWorld, play, type Step } from "./kubectl.ts";
+import { firstWorld, play, type KubectlStep } from "./kubectl.ts";
 
 function readJson(path: string): unknown {
   return JSON.parse(readFileSync(join(import.meta.dirname, "..", path), "utf8"));
@@ -18,7 +18,7 @@ const KNOWN = readJson("transcript/known-differences.json") as Readonly<Record<s
 const base = firstWorld();
 
 test.each(Object.entries(KNOWN))("transcript %s: only the known commands differ from kubectl 1.36", (id, known) => {
-  const { steps } = readJson(`data/kubectl/${id}.json`) as { readonly steps: readonly Step[] };
+  const { steps } = readJson(`data/kubectl/${id}.json`) as { readonly steps: readonly KubectlStep[] };
   const { different } = play(base, id, steps);
   const unexpected = different.filter(({ cmd }) => !known.includes(cmd));
   expect(

@@ -13,7 +13,7 @@ import { allDescriptions } from "../../../src/cli/field-descriptions.ts";
 import { PRIVATE_KEY } from "../../../engine/node/kubeadm/files.ts";
 import { caCertificatePem, issueCertificate } from "../../../engine/node/kubeadm/certificate-specs.ts";
 
-export interface Step {
+export interface KubectlStep {
   readonly file?: string;
   readonly text?: string;
   readonly setup?: string;
@@ -73,7 +73,7 @@ const HELP = join(import.meta.dirname, "../../../engine/clients/kubectl/help/tex
 const PAUSE_MILLIS = 300;
 
 /** Plays one transcript in a fresh world. */
-export function play(base: World, id: string, steps: readonly Step[]): Score {
+export function play(base: World, id: string, steps: readonly KubectlStep[]): Score {
   const desk = mkdtempSync(join(tmpdir(), "kubectl-parity-"));
   const startedAt = base.simulation.now;
   let world = base;
@@ -108,11 +108,11 @@ export function play(base: World, id: string, steps: readonly Step[]): Score {
   return { id, equal, total, different };
 }
 
-function hasClock(steps: readonly Step[]): boolean {
+function hasClock(steps: readonly KubectlStep[]): boolean {
   return steps.some((step) => step.at !== undefined);
 }
 
-function textsOf({ stdout = "", stderr = "", code = 0 }: Step): CommandOutput {
+function textsOf({ stdout = "", stderr = "", code = 0 }: KubectlStep): CommandOutput {
   return { stdout, stderr, code };
 }
 
@@ -128,7 +128,10 @@ function linesOf(text: string): readonly string[] {
   );
 }
 
-function compare(step: Step, printed: CommandOutput): { readonly expected: string; readonly got: string } | undefined {
+function compare(
+  step: KubectlStep,
+  printed: CommandOutput,
+): { readonly expected: string; readonly got: string } | undefined {
   for (const part of ["stdout", "stderr"] as const) {
     const expected = linesOf(step[part] ?? "");
     const got = linesOf(printed[part]);
@@ -388,7 +391,7 @@ function main(argv: readonly string[]): void {
     .toSorted()) {
     const transcript = JSON.parse(readFileSync(join(directory, file), "utf8")) as {
       readonly id: string;
-      readonly steps: readonly Step[];
+      readonly steps: readonly KubectlStep[];
     };
     const score = playSafely(base, file.replace(/\.json$/, ""), transcript.steps);
     scores.push(score);
@@ -421,7 +424,7 @@ function truncate(line: string): string {
   return line.length > SHOWN_MAX ? `${line.slice(0, SHOWN_MAX)}…` : line;
 }
 
-function playSafely(base: World, id: string, steps: readonly Step[]): Score {
+function playSafely(base: World, id: string, steps: readonly KubectlStep[]): Score {
   try {
     return play(base, id, steps);
   } catch (caught) {

@@ -6,7 +6,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import type { Step } from "../transcript/cheat-sheet.ts";
+import type { SheetStep } from "../transcript/cheat-sheet.ts";
 import {
   close,
   type KubectlWorkspace,
@@ -24,12 +24,12 @@ const FIRST_PORT = 19_200;
 /** The simulated home directory, which replaces local paths in a recording. */
 const HOME = "/home/learner";
 
-/** A step of a recording: see `Step` in kubectl.ts. */
+/** A step of a recording: see `KubectlStep` in kubectl.ts. */
 type RecordedStep = Readonly<Record<string, string | number>>;
 
 async function record(
   workspace: KubectlWorkspace,
-  steps: readonly Step[],
+  steps: readonly SheetStep[],
   speed: number,
 ): Promise<readonly RecordedStep[]> {
   const startedAt = Date.now();

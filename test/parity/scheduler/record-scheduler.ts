@@ -8,12 +8,12 @@ import { parseArgs } from "node:util";
 import type { Pod } from "../../../engine/api/generated/types.ts";
 import { RealCluster } from "../real-cluster.ts";
 import { shellOf } from "../real-shell.ts";
-import type { Step } from "./scheduler-cluster.ts";
+import type { SchedulerStep } from "./scheduler-cluster.ts";
 
 interface Scenario {
   readonly id: string;
   readonly desc: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly SchedulerStep[];
 }
 
 interface RealEvent {
@@ -53,7 +53,7 @@ const { kubeconfig, log } = values;
 const cluster = new RealCluster(kubeconfig);
 const run = shellOf(kubeconfig, values.kubectl);
 
-async function waitForDecision(name: string, namespace: string): Promise<Partial<Step>> {
+async function waitForDecision(name: string, namespace: string): Promise<Partial<SchedulerStep>> {
   const began = Date.now();
   while (true) {
     const { spec, status } = await cluster.get<Pod>(`/api/v1/namespaces/${namespace}/pods/${name}`);
@@ -68,7 +68,7 @@ async function waitForDecision(name: string, namespace: string): Promise<Partial
   }
 }
 
-type PlayedStep = Step & { readonly wait?: number };
+type PlayedStep = SchedulerStep & { readonly wait?: number };
 
 /** For each kind of step, returns the command to run or performs the step directly. */
 const ACTIONS: Readonly<Record<string, (step: PlayedStep, namespace: string) => string | Promise<void>>> = {
@@ -173,7 +173,7 @@ async function record(file: string, { id, desc, steps }: Scenario): Promise<void
   console.log(
     file,
     played
-      .map((step) => ("pod" in step ? ((step as Step).node ?? (step as Step).message ?? "-") : ""))
+      .map((step) => ("pod" in step ? ((step as SchedulerStep).node ?? (step as SchedulerStep).message ?? "-") : ""))
       .filter(Boolean)
       .join(" | "),
   );

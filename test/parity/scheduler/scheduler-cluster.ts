@@ -54,7 +54,7 @@ import { edit } from "../../../engine/control-plane/controllers/library/edit.ts"
 import { difference } from "../parity-case.ts";
 
 export interface Scenario {
-  readonly steps: readonly Step[];
+  readonly steps: readonly SchedulerStep[];
   readonly finalPods: readonly {
     readonly name: string;
     readonly node?: string;
@@ -79,7 +79,7 @@ export interface Scenario {
  * One recorded step. The short keys are arguments: `t` is the taint for `taint`, `l` the labels for `label`, and `q`
  * the resources for `add`.
  */
-export interface Step {
+export interface SchedulerStep {
   readonly pod?: string;
   readonly spec?: Pod;
   readonly node?: string;
@@ -201,7 +201,7 @@ export class SchedulerTestCluster {
   }
 
   /** Plays one step, and returns its difference from the recording, if any. */
-  play(step: Step): string | undefined {
+  play(step: SchedulerStep): string | undefined {
     if (step.waitpods !== undefined) return undefined;
     const isPod = step.pod !== undefined && step.spec !== undefined;
     const mismatch = isPod ? this.#createPod(step, step.spec) : undefined;
@@ -242,7 +242,7 @@ export class SchedulerTestCluster {
     return (node ?? "") === "" && (message === undefined || this.messages.get(name)?.at(-1) === message);
   }
 
-  #changeCluster(step: Step): void {
+  #changeCluster(step: SchedulerStep): void {
     const { cordon, uncordon, taint, untaint, t, label, l, images } = step;
     if (cordon !== undefined) this.#editNode(cordon, cordonNode);
     if (uncordon !== undefined) this.#uncordon(uncordon);
@@ -526,7 +526,7 @@ export class SchedulerTestCluster {
     this.#pods.delete(name);
   }
 
-  #createPod(step: Step, spec: Pod): string | undefined {
+  #createPod(step: SchedulerStep, spec: Pod): string | undefined {
     const pod = this.#admitted(spec);
     this.#pods.set(step.pod ?? "", pod);
     if ((pod.spec.nodeName ?? "") !== "") {
@@ -825,7 +825,7 @@ function withLabels(node: Node, changes: Readonly<Record<string, string | null>>
   return { ...node, metadata: { ...node.metadata, labels } };
 }
 
-function withImage(node: Node, { name, size }: Step): Node {
+function withImage(node: Node, { name, size }: SchedulerStep): Node {
   const images = name === undefined ? [] : [...(node.status.images ?? []), { names: [name], sizeBytes: size ?? 0 }];
   return { ...node, status: { ...node.status, images } };
 }

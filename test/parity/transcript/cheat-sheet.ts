@@ -1,5 +1,5 @@
 /** A step of a file of command lines. */
-export type Step =
+export type SheetStep =
   | { readonly kind: "file"; readonly path: string; readonly text: string }
   | { readonly kind: "setup"; readonly line: string }
   | { readonly kind: "line"; readonly line: string };
@@ -8,8 +8,8 @@ export type Step =
  * Reads `$ line` (run and compared), `# setup: line` (run only), and files between `--- file PATH` and `--- end`; other lines that begin with # are for the
  * reader.
  */
-export function stepsIn(text: string): readonly Step[] {
-  const steps: Step[] = [];
+export function stepsIn(text: string): readonly SheetStep[] {
+  const steps: SheetStep[] = [];
   const lines = text.split("\n");
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index] ?? "";

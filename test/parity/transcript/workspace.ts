@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { type Step, stepsIn } from "./cheat-sheet.ts";
+import { type SheetStep, stepsIn } from "./cheat-sheet.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const LINE_MILLIS_MAX = 60_000;
@@ -145,7 +145,7 @@ export function close(workspace: KubectlWorkspace): void {
 export function readSheets(
   only = "",
   directory: string = join(import.meta.dirname, "../cheat-sheet"),
-): readonly { readonly id: string; readonly steps: readonly Step[] }[] {
+): readonly { readonly id: string; readonly steps: readonly SheetStep[] }[] {
   return readdirSync(directory)
     .filter((name) => name.endsWith(".txt") && name.includes(only))
     .toSorted()

@@ -16,7 +16,7 @@ import {
   partAt,
   type Path,
   describeValue,
-  type Step,
+  type PathKey,
   withoutPath,
   withPart,
 } from "./values.ts";
@@ -155,7 +155,7 @@ function* evaluateBinding(filter: Extract<Filter, { kind: "bind" }>, input: Path
 
 function childOf({ value, path }: PathValue, key: Json): PathValue {
   const part = partAt(value, key);
-  return path === undefined ? { value: part } : { value: part, path: [...path, key as Step] };
+  return path === undefined ? { value: part } : { value: part, path: [...path, key as PathKey] };
 }
 
 function* itemsOf(parent: PathValue): Outputs {

@@ -178,15 +178,15 @@ export function operate(operator: string, left: Json, right: Json): Json {
 // oxlint-disable-next-line typescript/consistent-type-definitions: only an alias is a JsonObject too.
 type Slice = { readonly start: number | null; readonly end: number | null };
 
-export type Step = string | number | Slice;
-export type Path = readonly Step[];
+export type PathKey = string | number | Slice;
+export type Path = readonly PathKey[];
 
-function isSlice(step: Json | Step): step is Slice {
+function isSlice(step: Json | PathKey): step is Slice {
   return typeof step === "object" && step !== null && "start" in step && "end" in step;
 }
 
 /** Indexes a value by key, index or slice. Returns null for a missing part. */
-export function partAt(value: Json, step: Json | Step): Json {
+export function partAt(value: Json, step: Json | PathKey): Json {
   if (value === null && canIndexNull(step)) return null;
   if (typeof step === "string" && isObject(value)) return Object.hasOwn(value, step) ? (value[step] ?? null) : null;
   if (isArray(value) && typeof step === "number") return value.at(Math.floor(step)) ?? null;
@@ -196,11 +196,11 @@ export function partAt(value: Json, step: Json | Step): Json {
   throw indexError(value, step);
 }
 
-function canIndexNull(step: Json | Step): boolean {
+function canIndexNull(step: Json | PathKey): boolean {
   return step === null || typeof step === "string" || typeof step === "number" || isSlice(step);
 }
 
-function indexError(value: Json, step: Json | Step): Error {
+function indexError(value: Json, step: Json | PathKey): Error {
   const key = typeof step === "string" || typeof step === "number" ? describeValue(step) : typeOf(step as Json);
   return jqError(`Cannot index ${typeOf(value)} with ${key}`);
 }

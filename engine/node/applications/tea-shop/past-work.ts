@@ -23,15 +23,15 @@ export interface PastOrder {
   readonly packets: number;
 }
 
-export type Step = (state: RuntimeState, container: Container, now: Millis) => RuntimeState;
+export type PastWorkStep = (state: RuntimeState, container: Container, now: Millis) => RuntimeState;
 
 /** About what a simulated order takes. */
 const ORDER_MILLIS: Millis = 110;
 const ORDERS_ACCEPTED = 'http_requests_total{code="201",method="POST"}';
 
-export const passOrder: Step = asResponse(asProcess((process) => count(process, ORDERS_ACCEPTED)));
+export const passOrder: PastWorkStep = asResponse(asProcess((process) => count(process, ORDERS_ACCEPTED)));
 
-export function acceptOrder({ reference, tea, packets }: PastOrder): Step {
+export function acceptOrder({ reference, tea, packets }: PastOrder): PastWorkStep {
   return asResponse(
     asProcess((process) => {
       const isStore = process.shop.program === "order-store";
@@ -47,14 +47,14 @@ export function acceptOrder({ reference, tea, packets }: PastOrder): Step {
   );
 }
 
-export function takeReceipt({ reference }: PastOrder): Step {
+export function takeReceipt({ reference }: PastOrder): PastWorkStep {
   return asProcess((process) => {
     complain(process, "before");
     log(process, "INFO", `sending the receipt for ${reference}`);
   });
 }
 
-export function sendReceipt({ reference, packets }: PastOrder): Step {
+export function sendReceipt({ reference, packets }: PastOrder): PastWorkStep {
   return asProcess((process) => {
     process.workMillis += packets * packetCpuMillis(process);
     count(process, "shop_receipts_sent_total");
@@ -64,7 +64,7 @@ export function sendReceipt({ reference, packets }: PastOrder): Step {
 }
 
 /** The replicas of a Redis leader get the order with their next turn. */
-export function storeOrder({ reference, tea, packets }: PastOrder): Step {
+export function storeOrder({ reference, tea, packets }: PastOrder): PastWorkStep {
   return asDatabase((database, context) => {
     const request =
       database.server === "redis-server"
@@ -82,7 +82,7 @@ const SNAPSHOT_MILLIS: Millis = 3_600_000;
 const SNAPSHOT_SAVED = "* Background saving terminated with success";
 
 /** By default, Redis saves a snapshot if there is a change and the last one is over an hour old. Source: Redis 8.8. */
-export const saveSnapshot: Step = (state, container, now) => {
+export const saveSnapshot: PastWorkStep = (state, container, now) => {
   const last = container.log.findLast(({ text }) => text.endsWith(SNAPSHOT_SAVED))?.at;
   if (now - (last ?? container.view.startedAt ?? now) < SNAPSHOT_MILLIS + 1000) return state;
   return asDatabase(({ settings }, context) => {
@@ -96,7 +96,7 @@ export const saveSnapshot: Step = (state, container, now) => {
 };
 
 /** Each run had a Pod of its own. Its address is one that the node has not given to another Pod. */
-export function receiveReport(path: string, run: number): Step {
+export function receiveReport(path: string, run: number): PastWorkStep {
   return (state, container, at) => {
     const visit = visitOf(state, container, at, path);
     return recordRequest(state, {
@@ -113,7 +113,7 @@ function visitOf(state: RuntimeState, container: Container, at: Millis, path: st
   return { ip, at, client: "", exchange: { kind: "http", method: "POST", host: ip, port, path } };
 }
 
-function asResponse(step: Step): Step {
+function asResponse(step: PastWorkStep): PastWorkStep {
   return (state, container, now) =>
     recordRequest(step(state, container, now), {
       ...visitOf(state, container, now, "/orders"),
@@ -125,7 +125,7 @@ function asResponse(step: Step): Step {
  * The container takes no step in the skipped time, so its output goes straight to its log. Only Prometheus learns of its
  * CPU time, because an autoscaler could not react before the time is over.
  */
-function asProcess(run: (process: ShopProcess) => void): Step {
+function asProcess(run: (process: ShopProcess) => void): PastWorkStep {
   return (before, container, now) => {
     const task = serversOf(container).find(({ shop }) => shop !== undefined);
     if (task?.shop === undefined) return before;
@@ -145,7 +145,7 @@ function asProcess(run: (process: ShopProcess) => void): Step {
   };
 }
 
-function asDatabase(run: (database: Database, context: TaskContext) => void): Step {
+function asDatabase(run: (database: Database, context: TaskContext) => void): PastWorkStep {
   return (state, container, now) => {
     const database = serversOf(container)[0]?.program.database;
     if (database === undefined) return state;

@@ -85,7 +85,7 @@ function keptText({ task }: NodeLine, { pid, stdout, question }: ClientReport): 
   return (typeof route === "string" ? "" : stdout) + (question?.request.kind === "write" ? question.request.text : "");
 }
 
-interface Step {
+interface LineStep {
   readonly run: (context: TaskContext) => Task;
   /** The data that this step brings to the node. */
   readonly received: string;
@@ -94,7 +94,7 @@ interface Step {
   readonly replyId?: number;
 }
 
-function runStep(before: RuntimeState, line: NodeLine, moment: Moment, step: Step): Outcome<RuntimeState> {
+function runStep(before: RuntimeState, line: NodeLine, moment: Moment, step: LineStep): Outcome<RuntimeState> {
   const { state, effects, result, delayMillis } = runInNodeContext(
     before,
     { ...moment, from: line.session.command },
@@ -160,7 +160,7 @@ interface TaskResult {
 function runTask(
   { lines = [], settings }: RuntimeState,
   line: NodeLine,
-  { run, report }: Step,
+  { run, report }: LineStep,
   initial: TaskContext,
 ): { readonly context: TaskContext; readonly result: TaskResult } {
   const orders: Effect[] = [];

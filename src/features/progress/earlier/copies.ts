@@ -1,6 +1,6 @@
 // The copies of a learner's work on a retired lab, and their download.
 import { enteredLines } from "../../../runtime/protocol/command-log.ts";
-import type { Moment } from "../../../runtime/protocol/moment.ts";
+import type { LabMoment } from "../../../runtime/protocol/moment.ts";
 import type { SavedMoment } from "../../../runtime/storage/moment-store.ts";
 import { type BestWork, isSameWork, type LabProgress, versionsOf } from "../../../runtime/storage/progress.ts";
 import { type ArchivedWork, combinedArchive } from "../../../workbench/files/work-archive.ts";
@@ -31,7 +31,7 @@ function copyOfCluster({ moment, draft }: SavedMoment): WorkCopy {
 }
 
 /** What was typed, and the last text of each file that an editor wrote. */
-export function copyOfMoment({ version, typed, inputs, answers = {} }: Moment, kind: WorkCopy["kind"]): WorkCopy {
+export function copyOfMoment({ version, typed, inputs, answers = {} }: LabMoment, kind: WorkCopy["kind"]): WorkCopy {
   const written = inputs.flatMap((input, index): readonly (readonly [string, string])[] => {
     if (input.kind === "file")
       return input.text === null ? [] : [[input.path.replace(/^\/(?:home\/learner\/)?/, ""), input.text]];

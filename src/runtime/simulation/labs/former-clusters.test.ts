@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { ENGINE_VERSION } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { top } from "../../../../test/structure/tree.ts";
-import { type Moment, MOMENT_SCHEMA } from "../../protocol/moment.ts";
+import { type LabMoment, MOMENT_SCHEMA } from "../../protocol/moment.ts";
 import { playgroundOf } from "../../protocol/playground.ts";
 import { readPages } from "../../../tools/site-data/book.ts";
 import { findLab } from "./labs.ts";
@@ -16,10 +16,10 @@ const earlier = readdirSync(directory)
   .filter((release) => release !== ENGINE_VERSION);
 
 /** Each chapter with a hash of the topology in which such a moment is replayed. */
-function listTopologies(chapters: readonly string[], stored: Partial<Moment>): string {
+function listTopologies(chapters: readonly string[], stored: Partial<LabMoment>): string {
   const lines = chapters.map((chapter) => {
     const lab = playgroundOf(chapter);
-    const moment: Moment = {
+    const moment: LabMoment = {
       schema: MOMENT_SCHEMA,
       lab,
       version: 1,

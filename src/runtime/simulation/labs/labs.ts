@@ -21,7 +21,7 @@ import {
   type Submission,
 } from "@workbook/labs";
 import type { MisconceptionOutcome, LogEvent } from "../../protocol/session.ts";
-import type { Moment } from "../../protocol/moment.ts";
+import type { LabMoment } from "../../protocol/moment.ts";
 import { isPlayground } from "../../protocol/playground.ts";
 import { customLabOf } from "./custom-lab.ts";
 import { playgroundLab } from "./playground-lab.ts";
@@ -36,7 +36,7 @@ export function provideLab(lab: Lab): void {
 }
 
 /** With a stored moment, a playground has the cluster in which that moment was recorded. */
-export function findLab(id: string, moment?: Moment): Lab {
+export function findLab(id: string, moment?: LabMoment): Lab {
   if (isPlayground(id)) return playgroundLab(id, moment);
   if (familyOf(id) !== undefined) return generatedLab(id).lab;
   const lab = provided.get(id) ?? (chapterIdOf(id) === CUSTOM ? customLabOf(id) : labOf(id));

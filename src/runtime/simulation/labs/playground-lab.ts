@@ -1,7 +1,7 @@
 import { cluster as plainCluster, freeCluster, type Topology } from "@workbook/engine";
 import type { Lab } from "@workbook/labs";
 import { ETCD_CLUSTER, isFreeCluster, STARTER_FILES } from "../../protocol/free-cluster.ts";
-import { type Moment, releaseOf } from "../../protocol/moment.ts";
+import { type LabMoment, releaseOf } from "../../protocol/moment.ts";
 import { chapterOf, QUESTION_PLAYGROUND } from "../../protocol/playground.ts";
 import { questionWorldOf, questionRunOf } from "./question-cluster.ts";
 import { CHAPTER_SEED, clusterOfChapter, SETTLING_SECONDS } from "./chapter-cluster.ts";
@@ -40,7 +40,7 @@ const UNGRADED: Omit<Lab, "id" | "cluster" | "setUp"> = {
 };
 
 /** The cluster in which a chapter's commands run: the one in which the tests run them. */
-export function playgroundLab(id: string, moment?: Moment): Lab {
+export function playgroundLab(id: string, moment?: LabMoment): Lab {
   if (id.startsWith(QUESTION_PLAYGROUND)) {
     const { topology: cluster, seed } = questionWorldOf(id);
     const files = Object.entries(questionRunOf(id).files ?? {}).map(([path, text]) => ({

@@ -1,17 +1,17 @@
 // Release 0.1.0 kept moments only in the tab, without a date, and their commands nowhere else.
 import { commandLines } from "../../protocol/command-log.ts";
-import type { Moment } from "../../protocol/moment.ts";
+import type { LabMoment } from "../../protocol/moment.ts";
 import type { Database } from "../database.ts";
 import { withWork } from "../lab-versions.ts";
 import type { ProgressStore } from "../progress-store.ts";
 
-export function commandsOfFirstFormat({ typed }: Moment): readonly string[] {
+export function commandsOfFirstFormat({ typed }: LabMoment): readonly string[] {
   return commandLines(typed, typed[0]?.from ?? 0);
 }
 
 /** Copies the moment and its commands, unless there is newer work on its lab. Resolves to the tab's new text, once that is safe. */
 export async function upgradeTabMoment(
-  saved: { readonly moment: Moment; readonly commands: readonly string[] },
+  saved: { readonly moment: LabMoment; readonly commands: readonly string[] },
   database: Database,
   progress: Pick<ProgressStore, "update">,
 ): Promise<string | undefined> {

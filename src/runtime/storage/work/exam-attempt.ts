@@ -3,7 +3,7 @@ import type { PaperSheet } from "@workbook/labs";
 import { type AttemptStore, createAttemptStore, isAmount, type StoredAttempt } from "../attempt-store.ts";
 import { type EditorDraft, isDraft } from "../../protocol/draft.ts";
 import type { TaskWork } from "../../protocol/exam.ts";
-import { isMoment, type Moment } from "../../protocol/moment.ts";
+import { isMoment, type LabMoment } from "../../protocol/moment.ts";
 import { isRecord } from "../../protocol/record.ts";
 import { upgradeExam } from "../upgrade/attempts.ts";
 
@@ -37,7 +37,7 @@ interface AttemptedTask {
   readonly isFlagged: boolean;
   readonly commands: readonly string[];
   /** Null before the first login, and after the end. */
-  readonly moment: Moment | null;
+  readonly moment: LabMoment | null;
 }
 
 const SCHEMA = "workbook.exam/v1";

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 client-go/util/jsonpath as printer columns use it: fields, indexes, slices, unions of indexes, wildcards, `..name` and `[?(@.type=="Ready")]`.
 
 /** One step of a path. */
-type Step =
+type JsonPathStep =
   | { readonly kind: "field"; readonly name: string }
   | { readonly kind: "anywhere"; readonly name: string }
   | { readonly kind: "indexes"; readonly indexes: readonly number[] }
@@ -9,9 +9,9 @@ type Step =
   | { readonly kind: "all" }
   | { readonly kind: "filter"; readonly path: readonly string[]; readonly isEqual: boolean; readonly value: string };
 
-export type JsonPath = readonly Step[];
+export type JsonPath = readonly JsonPathStep[];
 
-const STEPS: readonly (readonly [RegExp, (...groups: readonly string[]) => Step])[] = [
+const STEPS: readonly (readonly [RegExp, (...groups: readonly string[]) => JsonPathStep])[] = [
   [/^\.([\w-]+)/, (name = "") => ({ kind: "field", name })],
   [/^\.\.([\w-]+)/, (name = "") => ({ kind: "anywhere", name })],
   [/^\.?\[(-?\d+(?:,-?\d+)*)\]/, (list = "") => ({ kind: "indexes", indexes: list.split(",").map(Number) })],
@@ -34,7 +34,7 @@ const STEPS: readonly (readonly [RegExp, (...groups: readonly string[]) => Step]
 
 /** The steps of a path like `.spec.containers[0].image`, or undefined when it is not one. */
 export function parseJsonPath(text: string): JsonPath | undefined {
-  const steps: Step[] = [];
+  const steps: JsonPathStep[] = [];
   // A field name may hold escaped dots: `.metadata.labels.app\.io/name`.
   let rest = text.replaceAll(ESCAPED_FIELD, (_, name: string) => `['${name.replaceAll("\\.", ".")}']`);
   while (rest !== "") {
@@ -46,7 +46,7 @@ export function parseJsonPath(text: string): JsonPath | undefined {
   return steps;
 }
 
-function firstStep(text: string): { readonly step: Step; readonly length: number } | undefined {
+function firstStep(text: string): { readonly step: JsonPathStep; readonly length: number } | undefined {
   for (const [pattern, toStep] of STEPS) {
     const [whole, ...groups] = pattern.exec(text) ?? [];
     if (whole !== undefined) return { step: toStep(...groups), length: whole.length };
@@ -63,7 +63,7 @@ export function findAll(value: unknown, path: JsonPath): readonly unknown[] {
   return found;
 }
 
-function stepInto(value: unknown, step: Step): readonly unknown[] {
+function stepInto(value: unknown, step: JsonPathStep): readonly unknown[] {
   if (typeof value !== "object" || value === null) return [];
   if (step.kind === "all") return childrenOf(value);
   if (step.kind === "field") return toMatches((value as Readonly<Record<string, unknown>>)[step.name]);
