@@ -1,7 +1,7 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, relative, sep } from "node:path";
 import { contentOf } from "../runtime/own-files/content.ts";
-import { chooseDrillFiles } from "../runtime/own-files/drill-files.ts";
+import { chooseDrillFiles } from "../kinds/drill/drill-files.ts";
 import { HEAD_BYTES } from "../runtime/own-files/limits.ts";
 import {
   type Intake,

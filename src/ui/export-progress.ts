@@ -1,5 +1,5 @@
-import { BACKUP_MEBIBYTES_MAX, writeBackup } from "../runtime/storage/backup/backup-file.ts";
-import { collectBackup } from "../runtime/storage/backup/backup.ts";
+import { BACKUP_MEBIBYTES_MAX, writeBackup } from "../backup/backup-file.ts";
+import { collectBackup } from "../backup/backup.ts";
 import { noticesText } from "../text/notices.ts";
 import { storageText } from "../text/storage.ts";
 import { download } from "./download.ts";

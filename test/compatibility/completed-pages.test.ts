@@ -1,7 +1,7 @@
 // The upgrade keeps a page complete by the rules of the release in which the work was done, and adds nothing to the count.
 import { describe, expect, test, vi } from "vitest";
 import { resultOfPage } from "../../src/features/progress/page-result.ts";
-import { readBackup } from "../../src/runtime/storage/backup/read-backup.ts";
+import { readBackup } from "../../src/backup/read-backup.ts";
 import { noProgress } from "../../src/runtime/storage/progress.ts";
 import { currentPageOf } from "../../src/ui/contents/contents.ts";
 import { labItems } from "../../src/ui/contents/course.ts";

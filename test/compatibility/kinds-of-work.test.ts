@@ -203,7 +203,7 @@ test("the unfinished incident that 0.4.0 stored opens with its output and its ed
   );
   clearBrowser();
   for (const [id, text] of Object.entries(workbook.stores.moments)) database.set(id, text);
-  const { backup } = await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup();
+  const { backup } = await (await import("../../src/backup/backup.ts")).collectBackup();
   expect(backup.clusters.map(({ moment }) => moment.lab)).toEqual([...database.keys()]);
   const { session, drafts, transcript } = await openLab("incident/0x58b0p4f8k8fhqbq5a4");
   expect(transcript.text).toContain("configmap/seen created");
@@ -216,7 +216,7 @@ test("an export names the stored work that it cannot read", async () => {
   clearBrowser();
   database.set("play/free", "{");
   for (const key of ["incident.incident/a", "exam.paper/b", "progress"]) local.set(`workbook.${key}`, "{");
-  expect(await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup()).toMatchObject({
+  expect(await (await import("../../src/backup/backup.ts")).collectBackup()).toMatchObject({
     unreadable: ["play/free", "incident/a", "paper/b"],
     hasDamagedProgress: true,
   });
@@ -264,13 +264,13 @@ function afterImport(check: (work: Work) => Promise<void>): Cell {
 }
 
 async function exportAndImport(): Promise<void> {
-  const { readBackup } = await import("../../src/runtime/storage/backup/read-backup.ts");
-  const { writeBackup } = await import("../../src/runtime/storage/backup/backup-file.ts");
-  const collected = await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup();
+  const { readBackup } = await import("../../src/backup/read-backup.ts");
+  const { writeBackup } = await import("../../src/backup/backup-file.ts");
+  const collected = await (await import("../../src/backup/backup.ts")).collectBackup();
   const { text, omitted } = writeBackup(collected.backup);
   expect({ ...collected, omitted }).toMatchObject({ isComplete: true, unreadable: [], omitted: [] });
   clearBrowser();
-  const { importBackup } = await import("../../src/runtime/storage/backup/backup.ts");
+  const { importBackup } = await import("../../src/backup/backup.ts");
   expect(await importBackup(readBackup(text).backup)).toEqual({
     conflicts: [],
     skipped: [],
@@ -459,7 +459,7 @@ function sheetOf(paper: string) {
 /** Loads a page with this paper, logged in to the host of its first task. */
 async function openPaper(id: string) {
   leavePage();
-  const { examStore, newAttempt } = await import("../../src/runtime/storage/work/exam-attempt.ts");
+  const { examStore, newAttempt } = await import("../../src/kinds/exam/exam-attempt.ts");
   const { startSitting } = await import("../../src/features/exam/exam-sitting.ts");
   const sheet = sheetOf(id);
   const isNew = examStore.find(id) === undefined;

@@ -1,8 +1,8 @@
 // What the browsers of all releases stored or exported opens whole, and a tab that still runs one of them destroys nothing.
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { readBackup } from "../../src/runtime/storage/backup/read-backup.ts";
-import { otherCopyStore } from "../../src/runtime/storage/backup/other-copies.ts";
+import { readBackup } from "../../src/backup/read-backup.ts";
+import { otherCopyStore } from "../../src/backup/other-copies.ts";
 import { withWork } from "../../src/runtime/storage/lab-versions.ts";
 import { createProgressStore } from "../../src/runtime/storage/progress-store.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";

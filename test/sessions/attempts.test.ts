@@ -8,9 +8,9 @@ import {
   withFlagToggled,
   withLogin,
   withoutClock,
-} from "../../src/runtime/storage/work/exam-attempt.ts";
+} from "../../src/kinds/exam/exam-attempt.ts";
 import { startSitting } from "../../src/features/exam/exam-sitting.ts";
-import { dueCauses, withCauses } from "../../src/runtime/storage/work/incident-attempt.ts";
+import { dueCauses, withCauses } from "../../src/kinds/incident/incident-attempt.ts";
 import { noProgress } from "../../src/runtime/storage/progress.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { createSchedule } from "../../src/runtime/storage/work/review-queue.ts";

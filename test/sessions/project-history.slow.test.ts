@@ -8,22 +8,17 @@ import { unzipSync } from "fflate";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { servedLabsIn } from "../../src/cli/custom-labs/served-labs.ts";
 import { saveLab } from "../../src/workbench/session/save-lab.ts";
-import { writeBackup } from "../../src/runtime/storage/backup/backup-file.ts";
-import { readBackup } from "../../src/runtime/storage/backup/read-backup.ts";
-import { collectBackup, deleteAllWork, importBackup } from "../../src/runtime/storage/backup/backup.ts";
+import { writeBackup } from "../../src/backup/backup-file.ts";
+import { readBackup } from "../../src/backup/read-backup.ts";
+import { collectBackup, deleteAllWork, importBackup } from "../../src/backup/backup.ts";
 import { createAttemptStore } from "../../src/runtime/storage/attempt-store.ts";
 import { startLocal } from "../../src/worker/local.ts";
 import { momentStore } from "../../src/runtime/storage/moment-store.ts";
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
 import { progressStore } from "../../src/runtime/storage/progress-store.ts";
-import {
-  furtherVersionOf,
-  versionsIn,
-  withKept,
-  withoutGitData,
-} from "../../src/runtime/storage/work/project-history.ts";
-import { projectStore } from "../../src/runtime/storage/work/project-store.ts";
-import { savedSetsIn } from "../../src/runtime/storage/work/saved-files.ts";
+import { furtherVersionOf, versionsIn, withKept, withoutGitData } from "../../src/kinds/project/project-history.ts";
+import { projectStore } from "../../src/kinds/project/project-store.ts";
+import { savedSetsIn } from "../../src/kinds/project/saved-files.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { zipOf } from "../../src/features/drill/zip.ts";
 import { loadStartState } from "../../src/workbench/session/load-start-state.ts";

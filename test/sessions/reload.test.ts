@@ -4,7 +4,7 @@ import { run, startQueued } from "./queued-session.ts";
 import { choosePaper, openSheet } from "../../src/features/exam/worker/exams.ts";
 import { chooseStartState } from "../../src/runtime/storage/start-state.ts";
 import { trackDraft } from "../../src/runtime/protocol/draft.ts";
-import { examStore, newAttempt } from "../../src/runtime/storage/work/exam-attempt.ts";
+import { examStore, newAttempt } from "../../src/kinds/exam/exam-attempt.ts";
 import { startSitting } from "../../src/features/exam/exam-sitting.ts";
 import { startAutosave } from "../../src/runtime/storage/autosave.ts";
 

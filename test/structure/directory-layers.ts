@@ -7,7 +7,8 @@ const MACHINERY = [...GRADER, "labs/authoring", "labs/demonstrations", "labs/for
 const FORMATS = ["src/text", "src/runtime/protocol"];
 const WITHOUT_PAGE = [...FORMATS, "src/runtime/console", "src/runtime/own-files", "src/runtime/storage"];
 const RUNTIME = [...WITHOUT_PAGE, "src/runtime/simulation", "src/runtime/client"];
-const SHARED = [...RUNTIME, "src/ui", "src/pictures", "src/workbench"];
+const KINDS = ["src/kinds", "src/backup"];
+const SHARED = [...RUNTIME, ...KINDS, "src/ui", "src/pictures", "src/workbench"];
 /** Each may import those before it. The files directly in `src/features/lab` come last. */
 const LAB = [
   ...[
@@ -81,9 +82,11 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "src/runtime/storage": FORMATS,
   "src/runtime/client": FORMATS,
   "src/runtime/simulation": [...FORMATS, "src/runtime/console", "src/lab-files"],
-  "src/ui": [...FORMATS, "src/runtime/storage"],
+  "src/kinds": [...WITHOUT_PAGE, "src/runtime/client"],
+  "src/backup": [...FORMATS, "src/runtime/storage", "src/kinds"],
+  "src/ui": [...FORMATS, "src/runtime/storage", "src/backup"],
   "src/pictures": [...RUNTIME, "src/ui"],
-  "src/workbench": [...RUNTIME, "src/ui", "src/pictures"],
+  "src/workbench": [...RUNTIME, "src/kinds", "src/ui", "src/pictures"],
 
   // A feature imports another only to show it: a lab shows a stage's scorecard, and a chapter its labs.
   "src/features/playground": SHARED,

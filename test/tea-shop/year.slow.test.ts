@@ -2,7 +2,7 @@
 // If a change alters the reference's year, `npm test -- test/tea-shop/year.slow.test.ts -u` records it again.
 import { labs, playYear, samplesOfDay, stagesIn, totalOf, type YearMeasure, type YearSample } from "@workbook/labs";
 import { beforeAll, expect, test } from "vitest";
-import { COMPLETE_STAGE } from "../../src/runtime/protocol/year.ts";
+import { COMPLETE_STAGE } from "../../src/kinds/project/year-protocol.ts";
 
 const stages = stagesIn(labs, "project");
 const plan = stages.at(-1)!.stage.year!;

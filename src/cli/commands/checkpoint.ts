@@ -2,13 +2,7 @@ import { parseArgs } from "node:util";
 import { unifiedHunks } from "@workbook/engine";
 import { type FileTexts, isToolFile, SAVED } from "@workbook/labs";
 import { isBinary } from "../../runtime/own-files/binary.ts";
-import {
-  differingPaths,
-  directoryOfSet,
-  type SavedSet,
-  savedSetsIn,
-  setFor,
-} from "../../runtime/storage/work/saved-files.ts";
+import { differingPaths, directoryOfSet, type SavedSet, savedSetsIn, setFor } from "../../kinds/project/saved-files.ts";
 import { contentsBelow } from "../grade/grade-targets.ts";
 import { directoryAt } from "../grade/directory-at.ts";
 import { InvalidInput } from "../invalid.ts";

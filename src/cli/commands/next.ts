@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { BOOK_PROJECT, carriedInto, taskOf } from "@workbook/labs";
-import { COMPLETE_STAGE } from "../../runtime/protocol/year.ts";
+import { COMPLETE_STAGE } from "../../kinds/project/year-protocol.ts";
 import { exerciseOf } from "../assignment/exercise.ts";
 import { allWords, labsOptionFor } from "../custom-labs/loaded-labs.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
 import { ENTRIES_MAX, MIB } from "../../runtime/own-files/limits.ts";
-import { chooseDrillFiles } from "../../runtime/own-files/drill-files.ts";
+import { chooseDrillFiles } from "../../kinds/drill/drill-files.ts";
 import { formatInvalidInput, formatLocation, type InvalidInput, withRelativePath } from "../invalid.ts";
 import { ownFilesText } from "../text.ts";
 import { readDrillInput } from "./drill-input.ts";

@@ -3,13 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { answerAmong, type FileTexts, SAVED } from "@workbook/labs";
 import { copyPath, renamePath } from "../../disk/files.mjs";
-import {
-  directoryOfSet,
-  filesOfSet,
-  type SavedSet,
-  savedSetsIn,
-  setFor,
-} from "../../runtime/storage/work/saved-files.ts";
+import { directoryOfSet, filesOfSet, type SavedSet, savedSetsIn, setFor } from "../../kinds/project/saved-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
 import { ASSIGNED_LABS, loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";

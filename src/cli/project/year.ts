@@ -4,9 +4,9 @@ import { BOOK_PROJECT, grade, percentOf, playYear, samplesOfDay, starterOf, tota
 import type { YearFiles, YearPlan, YearSample } from "@workbook/labs";
 import { foldLine } from "../../runtime/console/fold.ts";
 import { RECORDED_YEAR, recordedSamplesOf } from "../../features/project/story/recorded-year.ts";
-import { differingPaths, type SavedSet } from "../../runtime/storage/work/saved-files.ts";
+import { differingPaths, type SavedSet } from "../../kinds/project/saved-files.ts";
 import { tellDays, tellEnding, type ToldDay, type ToldYear } from "../../features/project/story/year-story.ts";
-import { COMPLETE_STAGE, type YearOrigin } from "../../runtime/protocol/year.ts";
+import { COMPLETE_STAGE, type YearOrigin } from "../../kinds/project/year-protocol.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import { directoryAt } from "../grade/directory-at.ts";
 import type { GradeRequest } from "../grade/grade-options.ts";

@@ -2,7 +2,7 @@ import { type DrillInput, type DrillResult, exportedFiles } from "@workbook/labs
 import { type ReactNode, useState } from "react";
 import type { Replayer } from "./replayer.ts";
 import type { Failure } from "../../runtime/protocol/calls.ts";
-import { EXPORT_DIRECTORY, type Exported } from "../../runtime/protocol/drill.ts";
+import { EXPORT_DIRECTORY, type Exported } from "../../kinds/drill/protocol.ts";
 import { drillText } from "./text/drill.ts";
 import { download } from "../../ui/download.ts";
 import { downloadPatch } from "./patch.tsx";

@@ -1,7 +1,7 @@
 import { acceptanceOf, assumptionsOf, type DrillInput, type DrillResult, type DrillWorkload } from "@workbook/labs";
 import { type ReactNode, type Ref, useId, useRef } from "react";
 import type { Replayer } from "./replayer.ts";
-import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
+import { type DrillCell, isSameCell } from "../../kinds/drill/protocol.ts";
 import { drillText } from "./text/drill.ts";
 import { gap } from "../../text/join.ts";
 import { ReadChapter } from "../../workbench/practice/read-chapter.tsx";

@@ -2,7 +2,7 @@ import "./drill.lazy.css";
 import { type Assumptions, DEFAULT_ASSUMPTIONS, type DrillInput, type DrillResult } from "@workbook/labs";
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { createReplayer } from "./replayer.ts";
-import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
+import { type DrillCell, isSameCell } from "../../kinds/drill/protocol.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
 import { askToConfirm } from "../../ui/confirm.ts";
 import { type Application, baselinesIn, EXAMPLE, PASTED } from "./application.ts";

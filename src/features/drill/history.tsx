@@ -2,7 +2,7 @@
 import { displayWidth } from "@workbook/engine";
 import type { ReactNode } from "react";
 import { secondTicks } from "../../pictures/drawings/kit/layout/ticks.ts";
-import type { DrillStory, PodState, StoryPod } from "../../runtime/protocol/drill.ts";
+import type { DrillStory, PodState, StoryPod } from "../../kinds/drill/protocol.ts";
 import { valueAt } from "../../runtime/protocol/series.ts";
 import { drillText } from "./text/drill.ts";
 import { Badge } from "../../pictures/drawings/kit/shapes/shapes.tsx";

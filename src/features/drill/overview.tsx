@@ -7,7 +7,7 @@ import {
   type DrillResult,
 } from "@workbook/labs";
 import { type ReactNode, useId } from "react";
-import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
+import { type DrillCell, isSameCell } from "../../kinds/drill/protocol.ts";
 import { drillText } from "./text/drill.ts";
 import { gap } from "../../text/join.ts";
 import { topNamesOf } from "../../workbench/files/incoming-files.ts";

@@ -1,4 +1,4 @@
-import type { DrillStory } from "../../runtime/protocol/drill.ts";
+import type { DrillStory } from "../../kinds/drill/protocol.ts";
 import { mix, progress } from "../../pictures/drawings/kit/layout/motion.ts";
 
 /** A longer time without a change plays as quickly as this one. */

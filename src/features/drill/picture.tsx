@@ -1,6 +1,6 @@
 import { drillSentence } from "@workbook/labs";
 import { type ReactNode, useMemo } from "react";
-import type { DrillStory } from "../../runtime/protocol/drill.ts";
+import type { DrillStory } from "../../kinds/drill/protocol.ts";
 import { drillText } from "./text/drill.ts";
 import { Svg, useWidth } from "../../pictures/drawings/kit/canvas/canvas.tsx";
 import { Badge } from "../../pictures/drawings/kit/shapes/shapes.tsx";

@@ -3,7 +3,7 @@ import { resultOf } from "../../runtime/client/call-once.ts";
 import type { EngineWorker } from "../../runtime/client/engine-worker.ts";
 import { newWorker } from "../../runtime/client/new-worker.ts";
 import type { Failure } from "../../runtime/protocol/calls.ts";
-import type { Exported, Replayed } from "../../runtime/protocol/drill.ts";
+import type { Exported, Replayed } from "../../kinds/drill/protocol.ts";
 
 /** A run of the drills never yields, so replays need a worker of their own. */
 export interface Replayer {

@@ -2,7 +2,7 @@ import type { DrillInput, DrillOutcome, DrillReplay, DrillRun } from "@workbook/
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { Replayer } from "./replayer.ts";
 import type { Failure } from "../../runtime/protocol/calls.ts";
-import type { Replayed } from "../../runtime/protocol/drill.ts";
+import type { Replayed } from "../../kinds/drill/protocol.ts";
 import { drillText } from "./text/drill.ts";
 import { Player } from "../../ui/player/player.tsx";
 import { usePlayback } from "../../ui/player/use-playback.ts";

@@ -1,7 +1,7 @@
 // The upper part of the drill's picture: requests go through the Service to the Pods on their nodes.
 import type { ReactNode } from "react";
 import { ServiceCapsule } from "../../pictures/drawings/kit/shapes/capsule.tsx";
-import type { DrillStory, StoryNode, StoryPod } from "../../runtime/protocol/drill.ts";
+import type { DrillStory, StoryNode, StoryPod } from "../../kinds/drill/protocol.ts";
 import { valueAt } from "../../runtime/protocol/series.ts";
 import { drillText } from "./text/drill.ts";
 import { mix } from "../../pictures/drawings/kit/layout/motion.ts";

@@ -2,7 +2,7 @@ import type { DrillInput, DrillOverview, DrillProblem, DrillResult } from "@work
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { callOnce } from "../../runtime/client/call-once.ts";
 import type { Failure } from "../../runtime/protocol/calls.ts";
-import type { DrillCell, RunOutcome, RunProgress } from "../../runtime/protocol/drill.ts";
+import type { DrillCell, RunOutcome, RunProgress } from "../../kinds/drill/protocol.ts";
 
 /** The drills of one input, as far as they have run. */
 export interface Drills {

@@ -3,7 +3,7 @@ import { type ReactNode, useRef, useState } from "react";
 import { exportProgress } from "../../ui/export-progress.ts";
 import { LoadFailure } from "../../ui/loading/load-boundary.tsx";
 import type { Console } from "../../runtime/console/console.ts";
-import { type ExamAttempt, examStore, millisLeft } from "../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore, millisLeft } from "../../kinds/exam/exam-attempt.ts";
 import type { Sitting } from "./exam-sitting.ts";
 import { isLoadFailure } from "../../runtime/protocol/load-failure.ts";
 import { noticesText } from "../../text/notices.ts";

@@ -1,11 +1,5 @@
 import type { ReactNode } from "react";
-import {
-  type ExamAttempt,
-  examStore,
-  withExtraTime,
-  millisLeft,
-  withoutClock,
-} from "../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore, withExtraTime, millisLeft, withoutClock } from "../../kinds/exam/exam-attempt.ts";
 import { paperText } from "./text/paper.ts";
 import { stopwatch } from "../../workbench/practice/stopwatch.ts";
 import { useFirstFocus } from "../../workbench/practice/use-first-focus.ts";

@@ -1,7 +1,7 @@
 // Brings the terminal of a stored attempt back to where the learner left it.
 import type { PaperSheet } from "@workbook/labs";
 import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
-import type { ExamAttempt } from "../../runtime/storage/work/exam-attempt.ts";
+import type { ExamAttempt } from "../../kinds/exam/exam-attempt.ts";
 import type { RemoteSession, startRemote } from "../../runtime/client/remote.ts";
 import type { SessionFrame } from "../../runtime/protocol/session.ts";
 

@@ -9,7 +9,7 @@ import {
   type PendingCommand,
   withLogin,
   withWork,
-} from "../../runtime/storage/work/exam-attempt.ts";
+} from "../../kinds/exam/exam-attempt.ts";
 import { restoreExam } from "./exam-restore.ts";
 import type { TaskWork } from "../../runtime/protocol/exam.ts";
 import { isLoadFailure } from "../../runtime/protocol/load-failure.ts";

@@ -7,7 +7,7 @@ import { LeftOut } from "./choice/left-out.tsx";
 import { useStored } from "../../workbench/practice/use-attempts.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { ifReadable } from "../../runtime/storage/attempt-store.ts";
-import { type ExamAttempt, examStore, newAttempt, withoutClock } from "../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore, newAttempt, withoutClock } from "../../kinds/exam/exam-attempt.ts";
 import { examText } from "./text/exam.ts";
 import { noticesText } from "../../text/notices.ts";
 import { paperText } from "./text/paper.ts";

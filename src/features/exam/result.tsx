@@ -2,7 +2,7 @@ import { durationText, type PaperResult } from "@workbook/labs";
 import { type ReactNode, useEffect } from "react";
 import { Failure } from "../../workbench/practice/draw-status.tsx";
 import { LeftOut } from "./choice/left-out.tsx";
-import { type ExamAttempt, examStore } from "../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore } from "../../kinds/exam/exam-attempt.ts";
 import { separator } from "../../text/join.ts";
 import { paperText } from "./text/paper.ts";
 import { CopyLink } from "../../workbench/practice/copy-link.tsx";

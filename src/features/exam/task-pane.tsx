@@ -1,7 +1,7 @@
 import type { PaperSheet, TaskSheet } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { Inline, Prose } from "../../ui/prose.tsx";
-import { type ExamAttempt, examStore, withFlagToggled } from "../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore, withFlagToggled } from "../../kinds/exam/exam-attempt.ts";
 import { gap, separator } from "../../text/join.ts";
 import { paperText } from "./text/paper.ts";
 

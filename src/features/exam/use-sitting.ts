@@ -2,7 +2,7 @@ import type { PaperSheet } from "@workbook/labs";
 import { useEffect, useState } from "react";
 import { ifReadable } from "../../runtime/storage/attempt-store.ts";
 import { claimLab } from "../../runtime/storage/claim-lab.ts";
-import { examStore } from "../../runtime/storage/work/exam-attempt.ts";
+import { examStore } from "../../kinds/exam/exam-attempt.ts";
 import { type Sitting, startSitting } from "./exam-sitting.ts";
 import { startRemote } from "../../runtime/client/remote.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { incidentStore, mergeIncidents, newIncident } from "../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore, mergeIncidents, newIncident } from "../../kinds/incident/incident-attempt.ts";
 import { streakOf } from "./choice/incident-streak.ts";
 import type { Replay } from "./diagram-layout.ts";
 import { ageOf, harmsSinceTicket } from "./gauge-graph.tsx";

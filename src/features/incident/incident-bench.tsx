@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { updateProgress } from "../../ui/use-progress.ts";
-import { type IncidentAttempt, incidentStore, withCauses } from "../../runtime/storage/work/incident-attempt.ts";
+import { type IncidentAttempt, incidentStore, withCauses } from "../../kinds/incident/incident-attempt.ts";
 import type { Rewind } from "./history.tsx";
 import { rewindBefore } from "./rewind.ts";
 import { runWhileUsed } from "./run-while-used.ts";

@@ -5,7 +5,7 @@ import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { Failure } from "../../workbench/practice/draw-status.tsx";
 import { useStored } from "../../workbench/practice/use-attempts.ts";
 import { ifReadable } from "../../runtime/storage/attempt-store.ts";
-import { incidentStore, newIncident } from "../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore, newIncident } from "../../kinds/incident/incident-attempt.ts";
 import { progressStore } from "../../runtime/storage/progress-store.ts";
 import { incidentsText } from "./text/incidents.ts";
 import { workbenchText } from "../../workbench/text/workbench.ts";

@@ -2,7 +2,7 @@ import type { Postmortem as Findings } from "@workbook/labs";
 import { memo, type ReactNode, useEffect, useState } from "react";
 import { Failure } from "../../workbench/practice/draw-status.tsx";
 import { Inline, Prose } from "../../ui/prose.tsx";
-import type { IncidentAttempt } from "../../runtime/storage/work/incident-attempt.ts";
+import type { IncidentAttempt } from "../../kinds/incident/incident-attempt.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { incidentsText } from "./text/incidents.ts";
 import { ReadChapter } from "../../workbench/practice/read-chapter.tsx";

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { LabNotes } from "../lab/widgets/lab-head.tsx";
 import { Prose } from "../../ui/prose.tsx";
-import type { IncidentAttempt } from "../../runtime/storage/work/incident-attempt.ts";
+import type { IncidentAttempt } from "../../kinds/incident/incident-attempt.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { incidentsText } from "./text/incidents.ts";
 import { CheckBar, CheckResult, useCheck } from "./check.tsx";

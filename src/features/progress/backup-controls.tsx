@@ -1,7 +1,7 @@
 import { type ChangeEvent, type ReactNode, useState } from "react";
-import { BACKUP_BYTES_MAX, BACKUP_MEBIBYTES_MAX, type OtherCopy } from "../../runtime/storage/backup/backup-file.ts";
-import { readBackup } from "../../runtime/storage/backup/read-backup.ts";
-import { deleteAllWork, importBackup, openOtherCopy } from "../../runtime/storage/backup/backup.ts";
+import { BACKUP_BYTES_MAX, BACKUP_MEBIBYTES_MAX, type OtherCopy } from "../../backup/backup-file.ts";
+import { readBackup } from "../../backup/read-backup.ts";
+import { deleteAllWork, importBackup, openOtherCopy } from "../../backup/backup.ts";
 import { gap } from "../../text/join.ts";
 import { progressText } from "./text/progress.ts";
 import { exportProgress } from "../../ui/export-progress.ts";

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { ifReadable } from "../../runtime/storage/attempt-store.ts";
-import type { OtherCopy, WorkCopy } from "../../runtime/storage/backup/backup-file.ts";
-import { otherCopyStore } from "../../runtime/storage/backup/other-copies.ts";
+import type { OtherCopy, WorkCopy } from "../../backup/backup-file.ts";
+import { otherCopyStore } from "../../backup/other-copies.ts";
 import { ETCD_CLUSTER, FREE_CLUSTER } from "../../runtime/protocol/free-cluster.ts";
-import { incidentStore } from "../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore } from "../../kinds/incident/incident-attempt.ts";
 import { playgroundOf } from "../../runtime/protocol/playground.ts";
 import { progressText } from "./text/progress.ts";
 import { confirmThen } from "../../ui/confirm.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { chooseCopies, withAnswerOf } from "./backup/backup-merge.ts";
+import { chooseCopies, withAnswerOf } from "../../backup/backup-merge.ts";
 import { BEST_LENGTH_MAX, findBest, withBest } from "./best-work.ts";
 import { withWork } from "./lab-versions.ts";
 import { createProgressStore } from "./progress-store.ts";

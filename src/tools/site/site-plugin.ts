@@ -14,7 +14,7 @@ export function sitePlugin(context: LoadContext): Plugin {
   return {
     name: "workbook",
     getPathsToWatch: () => [
-      join(siteDir, "{engine,labs,src/runtime,src/**/worker}/**/*.{ts,json,yaml,md,sh}"),
+      join(siteDir, "{engine,labs,src/kinds,src/runtime,src/**/worker}/**/*.{ts,json,yaml,md,sh}"),
       ...(i18n.currentLocale === "en" ? [] : [join(siteDir, "{docs,i18n,src/**/text}/**/*.{json,yaml,md,mdx}")]),
     ],
     async loadContent(): Promise<SiteData.LocalizedSite> {
@@ -91,7 +91,7 @@ function emitAssetsPlugin({ instance }: Bundler, assets: Assets): object {
 
 /** Packages that every page may load. Anything else that two lazy chunks share must not move into the common chunk. */
 const COMMON_PACKAGES = /[\\/]node_modules[\\/](@docusaurus|@mdx-js|react|react-dom|clsx|prism-react-renderer)[\\/]/;
-const LAZY_SOURCES = /[\\/](engine|labs|src[\\/](features|pictures|runtime|workbench|worker))[\\/]/;
+const LAZY_SOURCES = /[\\/](engine|labs|src[\\/](backup|features|kinds|pictures|runtime|workbench|worker))[\\/]/;
 
 function isForEveryPage(file: string): boolean {
   return file.includes("node_modules") ? COMMON_PACKAGES.test(file) : !LAZY_SOURCES.test(file);

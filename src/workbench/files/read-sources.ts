@@ -1,6 +1,6 @@
 // Reads what the reader has dropped or chosen. It has the code that unpacks archives, so load it on demand.
 import { contentOf } from "../../runtime/own-files/content.ts";
-import { chooseDrillFiles } from "../../runtime/own-files/drill-files.ts";
+import { chooseDrillFiles } from "../../kinds/drill/drill-files.ts";
 import { HEAD_BYTES } from "../../runtime/own-files/limits.ts";
 import {
   describeSkipped,

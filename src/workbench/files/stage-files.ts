@@ -11,10 +11,10 @@ import {
   versionsIn,
   withoutGitData,
   withReplaced,
-} from "../../runtime/storage/work/project-history.ts";
+} from "../../kinds/project/project-history.ts";
 import type { Project, FileSet } from "../../runtime/storage/work/project-format.ts";
-import { projectStore } from "../../runtime/storage/work/project-store.ts";
-import { dropCopies, projectWithCopies, setAt } from "../../runtime/storage/upgrade/stage-copies.ts";
+import { projectStore } from "../../kinds/project/project-store.ts";
+import { dropCopies, projectWithCopies, setAt } from "../../kinds/upgrade/stage-copies.ts";
 import { givenFilesOf, type StageBench } from "./lab-files.ts";
 
 /** Until the learner edits a file, the project has this stage's checkpoint or starter files, and no date. */

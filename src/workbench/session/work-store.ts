@@ -9,7 +9,7 @@ import { type MomentStore, momentStore } from "../../runtime/storage/moment-stor
 import { type ProgressState, type ProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
 import { noProgress } from "../../runtime/storage/progress.ts";
 import type { Project } from "../../runtime/storage/work/project-format.ts";
-import { newProject } from "../../runtime/storage/work/project-history.ts";
+import { newProject } from "../../kinds/project/project-history.ts";
 import { readProject, startOf, writeProject } from "../files/stage-files.ts";
 import { type LabStore, saveLab } from "./save-lab.ts";
 

@@ -17,7 +17,7 @@ import {
   type RunOutcome,
   type RunProgress,
   type RunRequest,
-} from "../../../runtime/protocol/drill.ts";
+} from "../../../kinds/drill/protocol.ts";
 import { drawingOf } from "../../../pictures/worker/views/replayed-run.ts";
 import { storyOf } from "./story.ts";
 

@@ -1,7 +1,7 @@
 // Turns the recording of a drill's test run into the data of its picture. The cluster has only the drilled workload.
 import { type ClusterView, type PodActivity, type RequestView, viewFacts } from "@workbook/engine";
 import type { DrillSentence, ReplayedDrill } from "@workbook/labs";
-import type { DrillStory, NodeState, PodState, StoryPod } from "../../../runtime/protocol/drill.ts";
+import type { DrillStory, NodeState, PodState, StoryPod } from "../../../kinds/drill/protocol.ts";
 import { type Series, valueAt } from "../../../runtime/protocol/series.ts";
 import { type Sample, sampleRun } from "../../../pictures/drawings/reading/samples.ts";
 import { executionOf } from "../../../pictures/drawings/reading/execution.ts";

@@ -1,7 +1,7 @@
 import Link from "@docusaurus/Link";
 import { type ReactNode, useState } from "react";
 import curricula from "../../../../docs/exam.json";
-import { type ExamAttempt, examStore } from "../../../runtime/storage/work/exam-attempt.ts";
+import { type ExamAttempt, examStore } from "../../../kinds/exam/exam-attempt.ts";
 import { warmWorker } from "../../../runtime/client/new-worker.ts";
 import { separator } from "../../../text/join.ts";
 import { examText } from "../text/exam.ts";

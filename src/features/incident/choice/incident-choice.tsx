@@ -1,7 +1,7 @@
 import Link from "@docusaurus/Link";
 import { type ReactNode, useState } from "react";
-import type { IncidentRequest } from "../../../runtime/protocol/incident.ts";
-import { incidentStore, recentIncidents } from "../../../runtime/storage/work/incident-attempt.ts";
+import type { IncidentRequest } from "../../../kinds/incident/protocol.ts";
+import { incidentStore, recentIncidents } from "../../../kinds/incident/incident-attempt.ts";
 import { warmWorker } from "../../../runtime/client/new-worker.ts";
 import { gap } from "../../../text/join.ts";
 import { incidentsText } from "../text/incidents.ts";

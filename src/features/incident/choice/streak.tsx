@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { incidentStore } from "../../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore } from "../../../kinds/incident/incident-attempt.ts";
 import { streakOf } from "./incident-streak.ts";
 import { incidentsText } from "../text/incidents.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";

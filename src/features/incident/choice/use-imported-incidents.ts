@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { callOnce } from "../../../runtime/client/call-once.ts";
-import { incidentStore, newIncident } from "../../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore, newIncident } from "../../../kinds/incident/incident-attempt.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 
 /** Adds the attempts that imported work on incidents lacks, one at a time. Only the worker knows an incident's title and level. */

@@ -16,7 +16,7 @@ import {
   wordsWith,
 } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { IncidentRequest } from "../../../runtime/protocol/incident.ts";
+import type { IncidentRequest } from "../../../kinds/incident/protocol.ts";
 import { dataSourceIn, generatedLab } from "../../../runtime/simulation/labs/generated-labs.ts";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
 import { translationFor } from "../../../runtime/simulation/page-language.ts";

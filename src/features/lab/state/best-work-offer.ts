@@ -3,7 +3,7 @@ import { handInFor } from "@workbook/labs";
 import { findBest, type VersionedWork } from "../../../runtime/storage/best-work.ts";
 import { workOn } from "../../../runtime/storage/lab-versions.ts";
 import type { BestWork, Progress } from "../../../runtime/storage/progress.ts";
-import { versionsIn } from "../../../runtime/storage/work/project-history.ts";
+import { versionsIn } from "../../../kinds/project/project-history.ts";
 import { confirmThen } from "../../../ui/confirm.ts";
 import { filesAt } from "../../../workbench/files/stage-files.ts";
 import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";

@@ -6,8 +6,8 @@ import {
   isSameSet,
   versionsIn,
   withoutGitData,
-} from "../../../runtime/storage/work/project-history.ts";
-import { filesOfSet } from "../../../runtime/storage/work/saved-files.ts";
+} from "../../../kinds/project/project-history.ts";
+import { filesOfSet } from "../../../kinds/project/saved-files.ts";
 import { ownFilesIn } from "../../../workbench/files/stage-files.ts";
 import type { StageWork } from "./stage-work.ts";
 

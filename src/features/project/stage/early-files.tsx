@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { useStored } from "../../../workbench/practice/use-attempts.ts";
-import { projectStore } from "../../../runtime/storage/work/project-store.ts";
+import { projectStore } from "../../../kinds/project/project-store.ts";
 import { Files } from "../../../workbench/editor/files.tsx";
 import { givenFilesOf, type StageBench } from "../../../workbench/files/lab-files.ts";
 import { filesAt, readProject, withEdit, writeProject } from "../../../workbench/files/stage-files.ts";

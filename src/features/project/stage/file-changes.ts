@@ -1,7 +1,7 @@
 // Changes to a stage's set of files. Each gives the new set, or a sentence that says why not.
 import { type FileTexts, isBelow } from "@workbook/labs";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
-import { filesWhere, isGitData } from "../../../runtime/storage/work/project-history.ts";
+import { filesWhere, isGitData } from "../../../kinds/project/project-history.ts";
 import { projectText } from "../text/project.ts";
 
 export function withoutFile(files: FileTexts, path: string): FileTexts {

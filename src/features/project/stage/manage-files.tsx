@@ -2,7 +2,7 @@ import "./project.lazy.css";
 import { type FileTexts, isBelow } from "@workbook/labs";
 import { type ReactNode, useId, useLayoutEffect, useRef, useState } from "react";
 import { confirmThen } from "../../../ui/confirm.ts";
-import { withoutGitData } from "../../../runtime/storage/work/project-history.ts";
+import { withoutGitData } from "../../../kinds/project/project-history.ts";
 import { projectText } from "../text/project.ts";
 import { DownloadWork } from "../../../workbench/files/download-work.tsx";
 import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { isBinary } from "../../../runtime/own-files/binary.ts";
-import { isGitData } from "../../../runtime/storage/work/project-history.ts";
+import { isGitData } from "../../../kinds/project/project-history.ts";
 import type { Version, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { differingPaths } from "../../../runtime/storage/work/saved-files.ts";
+import { differingPaths } from "../../../kinds/project/saved-files.ts";
 import { projectText } from "../text/project.ts";
 import type { StageBench } from "../../../workbench/files/lab-files.ts";
 import { Diff } from "../../../workbench/editor/diff.tsx";

@@ -2,16 +2,10 @@ import { filesBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { confirmThen } from "../../../ui/confirm.ts";
 import { sizesIn } from "../../../runtime/storage/work/history-thinning.ts";
-import {
-  isGitData,
-  isSameSet,
-  versionsIn,
-  withHistory,
-  withKept,
-} from "../../../runtime/storage/work/project-history.ts";
+import { isGitData, isSameSet, versionsIn, withHistory, withKept } from "../../../kinds/project/project-history.ts";
 import type { Version, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { projectStore } from "../../../runtime/storage/work/project-store.ts";
-import { differingPaths } from "../../../runtime/storage/work/saved-files.ts";
+import { projectStore } from "../../../kinds/project/project-store.ts";
+import { differingPaths } from "../../../kinds/project/saved-files.ts";
 import { projectText } from "../text/project.ts";
 import { gap } from "../../../text/join.ts";
 import { ChooseFiles } from "../../../workbench/files/choose-files.tsx";

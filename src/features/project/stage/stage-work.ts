@@ -10,9 +10,9 @@ import {
   withKept,
   withoutGitData,
   withReplaced,
-} from "../../../runtime/storage/work/project-history.ts";
+} from "../../../kinds/project/project-history.ts";
 import type { Project, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { setAt, splitSavedSets } from "../../../runtime/storage/upgrade/stage-copies.ts";
+import { setAt, splitSavedSets } from "../../../kinds/upgrade/stage-copies.ts";
 import { editedFiles, givenFilesOf, type StageBench } from "../../../workbench/files/lab-files.ts";
 import { editOf, filesAt, ownFilesIn, topOf, withEdit, withOffer } from "../../../workbench/files/stage-files.ts";
 import type { SessionStart } from "../../../workbench/session/load-start-state.ts";

@@ -2,9 +2,9 @@
 import { ANSWER_FILES_MAX, BOOK_PROJECT, filesBelow, type FileTexts, isBelow, isToolFile, SAVED } from "@workbook/labs";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { isBinary } from "../../../runtime/own-files/binary.ts";
-import { filesWhere } from "../../../runtime/storage/work/project-history.ts";
+import { filesWhere } from "../../../kinds/project/project-history.ts";
 import type { Version, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { setAt, splitSavedSets } from "../../../runtime/storage/upgrade/stage-copies.ts";
+import { setAt, splitSavedSets } from "../../../kinds/upgrade/stage-copies.ts";
 import { projectText } from "../text/project.ts";
 
 /** The files and their history must fit in the browser's storage. */

@@ -1,7 +1,7 @@
 // The year of the book's reference. It takes a minute to play, so test/tea-shop/year.slow.test.ts records it and keeps it current.
 import type { YearSample } from "@workbook/labs";
 import recording from "./recorded-year.json" with { type: "json" };
-import type { YearOrigin, YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearOrigin, YearSide } from "../../../kinds/project/year-protocol.ts";
 
 /** The first complete shop, and the finished one. */
 export const RECORDED_YEAR = recording as unknown as readonly [YearSide, YearSide];

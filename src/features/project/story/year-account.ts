@@ -1,6 +1,6 @@
 // Compares the two sides of a year day by day, and the later side with the reference. Every number of the story comes from here.
 import { samplesOfDay, totalOf, type YearDay, type YearMeasure, type YearPlan } from "@workbook/labs";
-import { COMPLETE_STAGE, type YearSide } from "../../../runtime/protocol/year.ts";
+import { COMPLETE_STAGE, type YearSide } from "../../../kinds/project/year-protocol.ts";
 
 export interface ComparedYear {
   readonly plan: YearPlan;

@@ -6,7 +6,7 @@ import { yearStoryText } from "../text/year-story.ts";
 import { RECORDED_YEAR } from "./recorded-year.ts";
 import { accountsOf, excessOf } from "./year-account.ts";
 import { tellDays, tellEnding, type ToldYear } from "./year-story.ts";
-import type { YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearSide } from "../../../kinds/project/year-protocol.ts";
 
 const lab = labOf("project/git")!;
 const plan = lab.stage!.year!;

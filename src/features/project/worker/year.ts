@@ -1,5 +1,5 @@
 import { playYear, type YearStep } from "@workbook/labs";
-import type { YearProgress, YearRequest } from "../../../runtime/protocol/year.ts";
+import type { YearProgress, YearRequest } from "../../../kinds/project/year-protocol.ts";
 import { findLab } from "../../../runtime/simulation/labs/labs.ts";
 
 /** The sides take turns, so that the page can show each day as soon as both have played it. */

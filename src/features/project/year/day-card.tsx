@@ -1,6 +1,6 @@
 import { SAMPLES_PER_DAY, type YearDay } from "@workbook/labs";
 import type { ReactNode } from "react";
-import type { YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearSide } from "../../../kinds/project/year-protocol.ts";
 import { gap } from "../../../text/join.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { compareCosts, nameOfDay, sceneOfDay, type ToldDay, type ToldYear } from "../story/year-story.ts";

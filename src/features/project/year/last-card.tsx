@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
-import type { YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearSide } from "../../../kinds/project/year-protocol.ts";
 import { gap } from "../../../text/join.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { StageLink } from "../stage/stage-link.tsx";

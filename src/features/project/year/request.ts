@@ -6,9 +6,9 @@ import {
   isEdited,
   isSameFiles,
   withoutGitData,
-} from "../../../runtime/storage/work/project-history.ts";
+} from "../../../kinds/project/project-history.ts";
 import type { Project, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import type { YearRequest } from "../../../runtime/protocol/year.ts";
+import type { YearRequest } from "../../../kinds/project/year-protocol.ts";
 import type { StageBench } from "../../../workbench/files/lab-files.ts";
 
 type Side = YearRequest["sides"][number];

@@ -1,6 +1,6 @@
 import { labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import type { YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearSide } from "../../../kinds/project/year-protocol.ts";
 import { RECORDED_YEAR } from "../story/recorded-year.ts";
 import { accountsOf } from "../story/year-account.ts";
 import { momentsOfDay } from "./shop-moments.ts";

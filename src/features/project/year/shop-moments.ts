@@ -1,6 +1,6 @@
 // Turns the samples of a day into what a passer-by would see: the shutter, the sign, and how the customers leave.
 import { SAMPLES_PER_DAY, samplesOfDay, type Tally, totalOf, type YearMeasure } from "@workbook/labs";
-import type { YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearSide } from "../../../kinds/project/year-protocol.ts";
 import { type ComparedYear, isExpectedOf } from "../story/year-account.ts";
 
 export type CustomerKind = "served" | "bought" | "waiting" | "refused";

@@ -4,7 +4,7 @@ import { recordedSamplesOf } from "../story/recorded-year.ts";
 import { unpackYear, YEAR_PREFIX } from "./year-link.ts";
 import { callOnce } from "../../../runtime/client/call-once.ts";
 import type { Failure } from "../../../runtime/protocol/calls.ts";
-import type { YearProgress, YearRequest, YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearProgress, YearRequest, YearSide } from "../../../kinds/project/year-protocol.ts";
 import { yearText } from "../text/year.ts";
 import { sideTitle } from "./wording.ts";
 

@@ -1,6 +1,6 @@
 // A year's numbers in words.
 import { percentOf, type Tally, totalOf, type YearMeasure, type YearPlan, type YearSample } from "@workbook/labs";
-import type { YearOrigin, YearSide } from "../../../runtime/protocol/year.ts";
+import type { YearOrigin, YearSide } from "../../../kinds/project/year-protocol.ts";
 import { ordersOf } from "../story/year-account.ts";
 import { yearText } from "../text/year.ts";
 import { momentsOfYear, type ShopMoment } from "./shop-moments.ts";

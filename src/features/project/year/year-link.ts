@@ -2,7 +2,7 @@
 import { NODE_STATES, POD_STATES, SAMPLES_PER_DAY, type YearPlan } from "@workbook/labs";
 import { packJson, unpackJson } from "../../../runtime/protocol/packed-json.ts";
 import { isRecord } from "../../../runtime/protocol/record.ts";
-import { YEAR_SOURCES, type YearSide } from "../../../runtime/protocol/year.ts";
+import { YEAR_SOURCES, type YearSide } from "../../../kinds/project/year-protocol.ts";
 
 export const YEAR_PREFIX = "#year=";
 

@@ -2,7 +2,7 @@ import { SAMPLES_PER_DAY } from "@workbook/labs";
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from "react";
 import type { ToldYear } from "../story/year-story.ts";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
-import type { YearRequest } from "../../../runtime/protocol/year.ts";
+import type { YearRequest } from "../../../kinds/project/year-protocol.ts";
 import { OWN_YEAR } from "../stage/stage-link.tsx";
 import { yearStoryText } from "../text/year-story.ts";
 import { yearText } from "../text/year.ts";

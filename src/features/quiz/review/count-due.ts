@@ -1,5 +1,5 @@
 import hashes from "@generated/workbook/default/questions.json";
-import { dueCauses } from "../../../runtime/storage/work/incident-attempt.ts";
+import { dueCauses } from "../../../kinds/incident/incident-attempt.ts";
 import type { Answered } from "../../../runtime/storage/work/interview-marks.ts";
 import { createSchedule, reviewOrder } from "../../../runtime/storage/work/review-queue.ts";
 

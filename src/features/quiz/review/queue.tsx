@@ -3,7 +3,7 @@ import { useLocation } from "@docusaurus/router";
 import hashes from "@generated/workbook/default/questions.json";
 import { type ReactNode, useMemo } from "react";
 import { deletionMark } from "../../../runtime/storage/progress-store.ts";
-import { dueCauses } from "../../../runtime/storage/work/incident-attempt.ts";
+import { dueCauses } from "../../../kinds/incident/incident-attempt.ts";
 import { reviewOrder } from "../../../runtime/storage/work/review-queue.ts";
 import { reviewText } from "../text/review.ts";
 import { currentPageOf } from "../../../ui/contents/contents.ts";

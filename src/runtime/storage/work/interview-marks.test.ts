@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { deleteAllWork } from "../backup/backup.ts";
+import { deleteAllWork } from "../../../backup/backup.ts";
 import { createProgressStore, progressStore } from "../progress-store.ts";
 import { mergeProgress, noProgress } from "../progress.ts";
 import {

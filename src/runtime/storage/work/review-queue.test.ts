@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dueCauses, withCauses } from "./incident-attempt.ts";
+import { dueCauses, withCauses } from "../../../kinds/incident/incident-attempt.ts";
 import { withWork } from "../lab-versions.ts";
 import { type AnswerRecord, mergeProgress, noProgress } from "../progress.ts";
 import { withAnswer } from "./quiz-progress.ts";

@@ -1,10 +1,15 @@
 // A learner's attempt at a practice paper, with its clock.
 import type { PaperSheet } from "@workbook/labs";
-import { type AttemptStore, createAttemptStore, isAmount, type StoredAttempt } from "../attempt-store.ts";
-import { type EditorDraft, isDraft } from "../../protocol/draft.ts";
-import type { TaskWork } from "../../protocol/exam.ts";
-import { isMoment, type LabMoment } from "../../protocol/moment.ts";
-import { isRecord } from "../../protocol/record.ts";
+import {
+  type AttemptStore,
+  createAttemptStore,
+  isAmount,
+  type StoredAttempt,
+} from "../../runtime/storage/attempt-store.ts";
+import { type EditorDraft, isDraft } from "../../runtime/protocol/draft.ts";
+import type { TaskWork } from "../../runtime/protocol/exam.ts";
+import { isMoment, type LabMoment } from "../../runtime/protocol/moment.ts";
+import { isRecord } from "../../runtime/protocol/record.ts";
 import { upgradeExam } from "../upgrade/attempts.ts";
 
 /** Its id is the paper's. Tasks are numbered from 1. */

@@ -1,9 +1,9 @@
 // When two copies of some work differ, the later one opens. The other copy is kept here until the learner deletes it.
-import { isRecord } from "../../protocol/record.ts";
-import { type AttemptStore, createAttemptStore } from "../attempt-store.ts";
-import { OTHER_COPY_PREFIX, OTHER_COPY_SCHEMA } from "../other-copy-format.ts";
-import { readLab } from "../read-progress.ts";
-import { examStore } from "../work/exam-attempt.ts";
+import { isRecord } from "../runtime/protocol/record.ts";
+import { type AttemptStore, createAttemptStore } from "../runtime/storage/attempt-store.ts";
+import { OTHER_COPY_PREFIX, OTHER_COPY_SCHEMA } from "../runtime/storage/other-copy-format.ts";
+import { readLab } from "../runtime/storage/read-progress.ts";
+import { examStore } from "../kinds/exam/exam-attempt.ts";
 import type { OtherCopy, WorkCopy } from "./backup-file.ts";
 import { dateOf, hasMore } from "./backup-merge.ts";
 import { readCluster } from "./read-cluster.ts";

@@ -1,8 +1,8 @@
 // Chooses between this browser's copy of some work and the copy in a backup.
 import type { Backup, WorkCopy } from "./backup-file.ts";
-import type { ExamAttempt } from "../work/exam-attempt.ts";
-import { type LabProgress, type LabWork, versionsOf, withVersions } from "../progress.ts";
-import { isSameFiles } from "../work/project-history.ts";
+import type { ExamAttempt } from "../kinds/exam/exam-attempt.ts";
+import { type LabProgress, type LabWork, versionsOf, withVersions } from "../runtime/storage/progress.ts";
+import { isSameFiles } from "../kinds/project/project-history.ts";
 
 export interface MergeChoice {
   readonly id: string;

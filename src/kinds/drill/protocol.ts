@@ -8,8 +8,8 @@ import type {
   DrillSentence,
   ExportedPatch,
 } from "@workbook/labs";
-import type { Series } from "./series.ts";
-import type { ReplayDrawing } from "./session.ts";
+import type { Series } from "../../runtime/protocol/series.ts";
+import type { ReplayDrawing } from "../../runtime/protocol/session.ts";
 
 /** One drill of one workload. */
 export type DrillCell = Pick<DrillResult, "workload" | "id">;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { fakeWorkers } from "../../../test/sessions/fake-workers.ts";
-import { newWorker } from "./new-worker.ts";
+import { newWorker } from "../../runtime/client/new-worker.ts";
 import { prepareIncident } from "./prepared-incident.ts";
 
 function prepare() {

@@ -1,21 +1,21 @@
 // All of a learner's work in this browser: collected, imported and deleted. A new kind of work belongs in all three.
-import { ifReadable } from "../attempt-store.ts";
+import { ifReadable } from "../runtime/storage/attempt-store.ts";
 import type { Backup, OtherCopy, WorkCopy } from "./backup-file.ts";
 import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup-merge.ts";
 import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
-import { claimLab, revokeClaims } from "../claim-lab.ts";
-import { examStore } from "../work/exam-attempt.ts";
-import { incidentStore, mergeIncidents } from "../work/incident-attempt.ts";
-import { ignoreErrors } from "../ignore-errors.ts";
-import { momentStore } from "../moment-store.ts";
-import { loadPlace, mergePlace, PLACE_KEY } from "../place.ts";
-import { isUnsaved, progressStore } from "../progress-store.ts";
-import { dateAfter, mergeProgress, noProgress } from "../progress.ts";
-import { isSameSet, mergeProjects, versionsIn } from "../work/project-history.ts";
-import type { Project } from "../work/project-format.ts";
-import { projectStore, storedProject } from "../work/project-store.ts";
-import { stageCopiesIn } from "../upgrade/stage-copies.ts";
-import { OLD_PLACE_KEY } from "../upgrade/upgrade.ts";
+import { claimLab, revokeClaims } from "../runtime/storage/claim-lab.ts";
+import { examStore } from "../kinds/exam/exam-attempt.ts";
+import { incidentStore, mergeIncidents } from "../kinds/incident/incident-attempt.ts";
+import { ignoreErrors } from "../runtime/storage/ignore-errors.ts";
+import { momentStore } from "../runtime/storage/moment-store.ts";
+import { loadPlace, mergePlace, PLACE_KEY } from "../runtime/storage/place.ts";
+import { isUnsaved, progressStore } from "../runtime/storage/progress-store.ts";
+import { dateAfter, mergeProgress, noProgress } from "../runtime/storage/progress.ts";
+import { isSameSet, mergeProjects, versionsIn } from "../kinds/project/project-history.ts";
+import type { Project } from "../runtime/storage/work/project-format.ts";
+import { projectStore, storedProject } from "../kinds/project/project-store.ts";
+import { stageCopiesIn } from "../kinds/upgrade/stage-copies.ts";
+import { OLD_PLACE_KEY } from "../runtime/storage/upgrade/upgrade.ts";
 
 interface CollectedBackup {
   /** Includes what the browser has refused to store. */

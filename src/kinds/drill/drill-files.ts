@@ -1,10 +1,10 @@
 // Chooses the files that the drill reads. The limits apply to those that matter, and the others are read while there is room.
 import { helmIgnoreRules, isIgnoredByHelm } from "@workbook/engine";
 import type { OwnFilesText } from "../../text/own-files.ts";
-import { contentOf } from "./content.ts";
-import { decodeText } from "./decode.ts";
-import { ENTRIES_MAX, FILE_MIB_MAX, MIB, TOTAL_MIB_MAX } from "./limits.ts";
-import { type Listed, startIntake } from "./own-files.ts";
+import { contentOf } from "../../runtime/own-files/content.ts";
+import { decodeText } from "../../runtime/own-files/decode.ts";
+import { ENTRIES_MAX, FILE_MIB_MAX, MIB, TOTAL_MIB_MAX } from "../../runtime/own-files/limits.ts";
+import { type Listed, startIntake } from "../../runtime/own-files/own-files.ts";
 
 /** Asks for the first bytes of a file, and is answered with undefined if they are not available. */
 export type Choosing<File> = Generator<File, ReadonlySet<File>, Uint8Array | undefined>;

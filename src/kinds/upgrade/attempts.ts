@@ -1,5 +1,5 @@
 // Converts the incidents and exams of earlier releases as they are read.
-import { isRecord } from "../../protocol/record.ts";
+import { isRecord } from "../../runtime/protocol/record.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,10 +1,10 @@
-import { storageText } from "../../../text/storage.ts";
-import { isPlace } from "../place.ts";
-import { readProgress } from "../read-progress.ts";
-import { withCompletedPages } from "../upgrade/completed-pages.ts";
-import { examStore } from "../work/exam-attempt.ts";
-import { incidentStore } from "../work/incident-attempt.ts";
-import { projectStore } from "../work/project-store.ts";
+import { storageText } from "../text/storage.ts";
+import { isPlace } from "../runtime/storage/place.ts";
+import { readProgress } from "../runtime/storage/read-progress.ts";
+import { withCompletedPages } from "../runtime/storage/upgrade/completed-pages.ts";
+import { examStore } from "../kinds/exam/exam-attempt.ts";
+import { incidentStore } from "../kinds/incident/incident-attempt.ts";
+import { projectStore } from "../kinds/project/project-store.ts";
 import { otherCopyStore } from "./other-copies.ts";
 import { readCluster } from "./read-cluster.ts";
 import type { Backup } from "./backup-file.ts";

@@ -2,12 +2,12 @@
 // stage's card says which labs form a project, so the copies join its history when a stage is opened. Until then, an
 // import puts each one into the project store under an id of its own, where no merge can drop it.
 import type { FileTexts } from "@workbook/labs";
-import { progressStore } from "../progress-store.ts";
-import { type Progress, versionsOf, withVersions } from "../progress.ts";
-import { filesWhere, isSameSet, mergeProjects, newProject, versionsIn, withKept } from "../work/project-history.ts";
-import type { Version, Project, FileSet } from "../work/project-format.ts";
-import { projectStore, storedProject } from "../work/project-store.ts";
-import { directoryOfSet, savedSetsIn } from "../work/saved-files.ts";
+import { progressStore } from "../../runtime/storage/progress-store.ts";
+import { type Progress, versionsOf, withVersions } from "../../runtime/storage/progress.ts";
+import { filesWhere, isSameSet, mergeProjects, newProject, versionsIn, withKept } from "../project/project-history.ts";
+import type { Version, Project, FileSet } from "../../runtime/storage/work/project-format.ts";
+import { projectStore, storedProject } from "../project/project-store.ts";
+import { directoryOfSet, savedSetsIn } from "../project/saved-files.ts";
 
 /** The work that can be a stage's, whose files are all in directories. Each id is `LAB@VERSION@TIME`. */
 export function stageCopiesIn({ labs }: Progress): readonly Project[] {

@@ -1,11 +1,11 @@
 // The exported file: the learner's record, with their other work beside it.
-import type { StoredAttempt } from "../attempt-store.ts";
-import type { DatedMoment } from "../moment-store.ts";
-import type { Place } from "../place.ts";
-import type { LabProgress, Progress } from "../progress.ts";
-import type { ExamAttempt } from "../work/exam-attempt.ts";
-import type { IncidentAttempt } from "../work/incident-attempt.ts";
-import type { Project } from "../work/project-format.ts";
+import type { StoredAttempt } from "../runtime/storage/attempt-store.ts";
+import type { DatedMoment } from "../runtime/storage/moment-store.ts";
+import type { Place } from "../runtime/storage/place.ts";
+import type { LabProgress, Progress } from "../runtime/storage/progress.ts";
+import type { ExamAttempt } from "../kinds/exam/exam-attempt.ts";
+import type { IncidentAttempt } from "../kinds/incident/incident-attempt.ts";
+import type { Project } from "../runtime/storage/work/project-format.ts";
 
 export interface Backup extends Progress {
   readonly incidents: readonly IncidentAttempt[];

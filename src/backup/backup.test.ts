@@ -3,13 +3,13 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Backup, writeBackup } from "./backup-file.ts";
 import { readBackup } from "./read-backup.ts";
 import { collectBackup, deleteAllWork, importBackup, openOtherCopy } from "./backup.ts";
-import { NO_BOOKMARK, readBookmark, storeBookmark } from "../bookmark.ts";
-import { claimLab } from "../claim-lab.ts";
-import { finishAttempt, newAttempt, withWork } from "../work/exam-attempt.ts";
-import { incidentStore, newIncident } from "../work/incident-attempt.ts";
-import { MOMENT_SCHEMA } from "../../protocol/moment.ts";
-import { createProgressStore } from "../progress-store.ts";
-import { noProgress } from "../progress.ts";
+import { NO_BOOKMARK, readBookmark, storeBookmark } from "../runtime/storage/bookmark.ts";
+import { claimLab } from "../runtime/storage/claim-lab.ts";
+import { finishAttempt, newAttempt, withWork } from "../kinds/exam/exam-attempt.ts";
+import { incidentStore, newIncident } from "../kinds/incident/incident-attempt.ts";
+import { MOMENT_SCHEMA } from "../runtime/protocol/moment.ts";
+import { createProgressStore } from "../runtime/storage/progress-store.ts";
+import { noProgress } from "../runtime/storage/progress.ts";
 
 const LAB = "backup/lab";
 const empty: Backup = {

@@ -1,5 +1,5 @@
-import type { IncidentRequest } from "../protocol/incident.ts";
-import { makeWorker, returnWorker } from "./new-worker.ts";
+import type { IncidentRequest } from "./protocol.ts";
+import { makeWorker, returnWorker } from "../../runtime/client/new-worker.ts";
 
 export interface PreparedIncident {
   /** Makes the worker that has the incident's cluster the next one to be used. */

@@ -1,8 +1,8 @@
-import { isDraft } from "../../protocol/draft.ts";
-import { parseMoment } from "../../protocol/moment.ts";
-import { isLines, isRecord } from "../../protocol/record.ts";
-import { isAmount } from "../attempt-store.ts";
-import type { DatedMoment } from "../moment-store.ts";
+import { isDraft } from "../runtime/protocol/draft.ts";
+import { parseMoment } from "../runtime/protocol/moment.ts";
+import { isLines, isRecord } from "../runtime/protocol/record.ts";
+import { isAmount } from "../runtime/storage/attempt-store.ts";
+import type { DatedMoment } from "../runtime/storage/moment-store.ts";
 
 /** A cluster as an export has it, unless it is damaged. */
 export function readCluster(value: unknown): DatedMoment | undefined {

@@ -1,7 +1,13 @@
 // A project has one set of files, which all its stages show, and a history: the dated versions that were kept before
 // something replaced the files. `history-thinning.ts` decides which of them make room for newer work.
 import type { FileTexts } from "@workbook/labs";
-import { type FileSet, type Project, PROJECT_SCHEMA, REASONS, type Version } from "./project-format.ts";
+import {
+  type FileSet,
+  type Project,
+  PROJECT_SCHEMA,
+  REASONS,
+  type Version,
+} from "../../runtime/storage/work/project-format.ts";
 import { differingPaths } from "./saved-files.ts";
 
 export function newProject(id: string, current: FileSet): Project {

@@ -1,9 +1,14 @@
 // How far the learner has come in an incident. Its commands and its cluster are stored like those of any lab.
-import { type AttemptStore, createAttemptStore, isAmount, type StoredAttempt } from "../attempt-store.ts";
-import type { LabProgress, Progress } from "../progress.ts";
+import {
+  type AttemptStore,
+  createAttemptStore,
+  isAmount,
+  type StoredAttempt,
+} from "../../runtime/storage/attempt-store.ts";
+import type { LabProgress, Progress } from "../../runtime/storage/progress.ts";
 import { upgradeIncident } from "../upgrade/attempts.ts";
-import { withAnswer } from "./quiz-progress.ts";
-import type { Schedule } from "./review-queue.ts";
+import { withAnswer } from "../../runtime/storage/work/quiz-progress.ts";
+import type { Schedule } from "../../runtime/storage/work/review-queue.ts";
 
 export interface IncidentAttempt extends StoredAttempt {
   readonly title: string;

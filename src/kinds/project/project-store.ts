@@ -1,8 +1,19 @@
-import { type AttemptStore, createAttemptStore } from "../attempt-store.ts";
-import { automaticVersionsIn, growingPartsOf, isMilestone, withoutVersions } from "./history-thinning.ts";
-import { isProject, type Project, PROJECT_PREFIX, PROJECT_SCHEMA, type StoredVersion } from "./project-format.ts";
+import { type AttemptStore, createAttemptStore } from "../../runtime/storage/attempt-store.ts";
+import {
+  automaticVersionsIn,
+  growingPartsOf,
+  isMilestone,
+  withoutVersions,
+} from "../../runtime/storage/work/history-thinning.ts";
+import {
+  isProject,
+  type Project,
+  PROJECT_PREFIX,
+  PROJECT_SCHEMA,
+  type StoredVersion,
+} from "../../runtime/storage/work/project-format.ts";
 import { mergeProjects, newProject, withKept } from "./project-history.ts";
-import { storeMakingRoom } from "../storage-room.ts";
+import { storeMakingRoom } from "../../runtime/storage/storage-room.ts";
 
 /**
  * In characters. Every keystroke writes the whole project, and a browser stores about five million. Safari counts
