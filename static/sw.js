@@ -40,10 +40,8 @@ self.addEventListener("fetch", (event) => {
 });
 
 self.addEventListener("message", (event) => {
-  // A page of an earlier release asks for the whole download at once, or sends only the word.
-  const language = event.data === "download" ? self.siteLanguages[0].language : event.data?.download;
-  const millis = event.data?.isBatch === true ? BATCH_MILLIS : Infinity;
-  if (language !== undefined) enqueue(event, () => download(language, event.ports[0] ?? event.source, millis));
+  const language = event.data?.download;
+  if (language !== undefined) enqueue(event, () => download(language, event.ports[0]));
   if (event.data?.loaded !== undefined) enqueue(event, () => followDeployment(event.source, event.data.loaded));
 });
 
@@ -65,7 +63,7 @@ function isOwn(url) {
 /** A server that is down or failing may come back, so only a clear answer without this script counts as gone. */
 async function checkPresence() {
   const response = await fetchUncached(self.location.href).catch(() => undefined);
-  if (response === undefined || response.status >= 500 || response.status === 429) return true;
+  if (response === undefined || isPassingFailure(response)) return true;
   if ((await within(SILENCE_MILLIS_MAX, response.text()).catch(() => KEPT)).includes(KEPT)) return true;
   isGone = true;
   await self.registration.unregister();
@@ -76,6 +74,11 @@ async function checkPresence() {
   const keepsDownload = isEmpty && (await downloadedLanguages()).length > 0;
   if (!wantsLogin && !keepsDownload) await deleteExcept(new Set()).catch(() => undefined);
   return false;
+}
+
+/** GitHub Pages answers 429 when it limits requests. */
+function isPassingFailure({ status }) {
+  return status >= 500 || status === 429;
 }
 
 function fetchUncached(url) {
@@ -117,7 +120,7 @@ async function fetchOrFallBack(event) {
   const { request } = event;
   try {
     const response = await fetch(request);
-    if (response.status < 500) return keep(event, response);
+    if (!isPassingFailure(response)) return keep(event, response);
     return ((await presence) && (await fallback(request))) || response;
   } catch (error) {
     const found = await fallback(request);
@@ -186,11 +189,11 @@ ${paragraphs.map((text) => `<p>${text}</p>`).join("")}</main></html>`;
 }
 
 /** A language that was downloaded earlier is renewed too, so that the cache holds one build. */
-async function download(chosen, client, millis) {
+async function download(chosen, client) {
   try {
     const lists = await fetchLists();
     const languages = [chosen, ...(await downloadedLanguages())];
-    const share = await downloadBatch(await outdated(lists, languages), millis);
+    const share = await downloadBatch(await outdated(lists, languages));
     if (share === 1) await deleteUnused(lists);
     client?.postMessage(share === 1 ? { kind: "downloaded" } : { kind: "unfinished", share });
   } catch (error) {
@@ -204,7 +207,7 @@ async function followDeployment(tab, scripts) {
   const own = lists.find(({ urls }) => scripts.filter(isOwn).every((script) => urls.includes(script)));
   if (own !== undefined) await storeList(tabListAddress(tab), own);
   try {
-    const share = await downloadBatch(await outdated(lists, await downloadedLanguages()), BATCH_MILLIS);
+    const share = await downloadBatch(await outdated(lists, await downloadedLanguages()));
     if (share < 1) tab.postMessage({ kind: "unfinished", share });
   } finally {
     await deleteUnused(lists);
@@ -226,12 +229,12 @@ async function cachedKeys() {
 }
 
 /** Fetches files that the cache lacks, and installs the lists once it has them all. Returns the share of the files that it has. */
-async function downloadBatch(lists, millis) {
+async function downloadBatch(lists) {
   if (lists.length === 0) return 1;
   const cached = await cachedKeys();
   const files = new Map(lists.flatMap(filesOf).map(({ key, url }) => [key, url]));
   const missing = [...files].filter(([key]) => !cached.has(key));
-  const deadline = Date.now() + millis;
+  const deadline = Date.now() + BATCH_MILLIS;
   const errors = [];
   const fetchMissing = async () => {
     while (missing.length > 0 && errors.length === 0 && Date.now() < deadline) {

@@ -90,6 +90,7 @@ test("a blocked cache does not stop a page from loading", async () => {
 test.each<[string, Server]>([
   ["is offline", offline],
   ["has an error", () => new Response("", { status: 502 })],
+  ["limits requests", () => new Response("", { status: 429 })],
 ])("while the server %s, a visited page comes from the cache", async (_, failing) => {
   const paths = new Set<string>();
   await worker(paths, book).get("start/");
@@ -126,7 +127,7 @@ test.each<[string, Server, string[]]>([
   const paths = new Set(["b/assets/old.js", "a/assets/old.js"]);
   const server: Server = (path) =>
     path.endsWith("offline.json") ? Response.json({ urls: ["/a/assets/new.js", `/${path}`] }) : files(path);
-  await worker(paths, server, { base: "a/", tabs: [] }).send("message", { data: "download", ports: [] });
+  await worker(paths, server, { base: "a/", tabs: [] }).send("message", { data: { download: "en" }, ports: [] });
   expect([...paths]).toEqual(["b/assets/old.js", ...kept]);
 });
 
@@ -269,12 +270,12 @@ test("a tab of an earlier release keeps its files", async () => {
   expect(paths).toContain(engineOf(1));
 });
 
-test.each(["0.4.0", "0.5.0", "0.6.0"])(
+test.each(["0.4.0", "0.5.0", "0.6.0", "0.11.0"])(
   "a book that the worker of %s downloaded works, and is renewed",
   async (release) => {
     const paths = new Set<string>();
     const code = readFileSync(new URL(`../released/service-worker-${release}.txt`, import.meta.url), "utf8");
-    await worker(paths, deployed(1), { code }).send("message", { data: { download: "en", isBatch: true }, ports: [] });
+    await worker(paths, deployed(1), { code }).send("message", { data: { download: "en" }, ports: [] });
     expect(await offlineText(paths, "start/")).toBe(mainOf(1));
     await visit(paths, deployed(2));
     expect(await offlineText(paths, "")).toBe(mainOf(2));
@@ -317,9 +318,9 @@ describe("on a bad connection", () => {
   }
 
   /** Each message goes to a new worker, because a browser may stop one at any time. */
-  async function reply(paths: Set<string>, server: Server, data: object = { download: "en", isBatch: true }) {
+  async function reply(paths: Set<string>, server: Server, data: object = { download: "en" }) {
     const client = { id: "tab", postMessage: vi.fn() };
-    await settle(worker(paths, server).send("message", { data, ports: [], source: client }));
+    await settle(worker(paths, server).send("message", { data, ports: [client], source: client }));
     return client.postMessage.mock.lastCall?.[0];
   }
 
@@ -360,10 +361,6 @@ describe("on a bad connection", () => {
       "offline.json",
       "offline.json?tab=tab",
     ]);
-  });
-
-  test("a page of 0.4.0, which asks only once, gets the whole book", async () => {
-    expect(await reply(new Set(), slowHost(1, []), { download: "en" })).toEqual({ kind: "downloaded" });
   });
 
   test("a renewal asks the tab for further events, and keeps the old book until the last", async () => {

@@ -28,7 +28,7 @@ function requestBatch(worker: ServiceWorker): Promise<Reply> {
       port1.close();
     });
     port1.start();
-    worker.postMessage({ download: document.documentElement.lang, isBatch: true }, [port2]);
+    worker.postMessage({ download: document.documentElement.lang }, [port2]);
   });
 }
 
