@@ -15,7 +15,7 @@ import { isSameSet, mergeProjects, versionsIn } from "../kinds/project/project-h
 import type { Project } from "../runtime/storage/work/project-format.ts";
 import { projectStore, storedProject } from "../kinds/project/project-store.ts";
 import { stageCopiesIn } from "../kinds/upgrade/stage-copies.ts";
-import { OLD_PLACE_KEY } from "../runtime/storage/upgrade/upgrade.ts";
+import { deleteOldData } from "../runtime/storage/upgrade/old-progress.ts";
 
 interface CollectedBackup {
   /** Includes what the browser has refused to store. */
@@ -56,7 +56,8 @@ export async function collectBackup(): Promise<CollectedBackup> {
 export function deleteAllWork(): void {
   // A tab that is still running would store its work again.
   revokeClaims();
-  for (const key of [PLACE_KEY, OLD_PLACE_KEY]) ignoreErrors(() => localStorage.removeItem(key));
+  ignoreErrors(() => localStorage.removeItem(PLACE_KEY));
+  ignoreErrors(() => deleteOldData(localStorage));
   momentStore().clear();
   for (const key of ignoreErrors(() => Object.keys(sessionStorage)) ?? [])
     if (key.startsWith("workbook.")) sessionStorage.removeItem(key);

@@ -1,16 +1,17 @@
 // When two copies of some work differ, the later one opens. The other copy is kept here until the learner deletes it.
 import { isRecord } from "../runtime/protocol/record.ts";
 import { type AttemptStore, createAttemptStore } from "../runtime/storage/attempt-store.ts";
-import { OTHER_COPY_PREFIX, OTHER_COPY_SCHEMA } from "../runtime/storage/other-copy-format.ts";
 import { readLab } from "../runtime/storage/read-progress.ts";
 import { examStore } from "../kinds/exam/exam-attempt.ts";
 import type { OtherCopy, WorkCopy } from "./backup-file.ts";
 import { dateOf, hasMore } from "./backup-merge.ts";
 import { readCluster } from "./read-cluster.ts";
 
+const SCHEMA = "workbook.copy/v1";
+
 export const otherCopyStore: AttemptStore<OtherCopy> = createAttemptStore({
-  prefix: OTHER_COPY_PREFIX,
-  schema: OTHER_COPY_SCHEMA,
+  prefix: "workbook.copy.",
+  schema: SCHEMA,
   isValid: ({ copy }) => {
     const { id, lab, cluster, paper } = isRecord(copy) ? copy : {};
     const parts = [lab && readLab(lab), cluster && readCluster(cluster), paper && examStore.parse(paper)];
@@ -27,7 +28,7 @@ export function keepOtherCopy(copy: WorkCopy): boolean {
   const savedAt = dateOf(copy);
   let id = `${copy.id}@${savedAt}`;
   while (otherCopyStore.find(id) !== undefined) id += "+";
-  const entry = kept ?? { schema: OTHER_COPY_SCHEMA, id, savedAt, copy };
+  const entry = kept ?? { schema: SCHEMA, id, savedAt, copy };
   otherCopyStore.restore(entry);
   return !otherCopyStore.isUnsaved(entry.id);
 }

@@ -1,12 +1,11 @@
-// What the browsers of all releases stored or exported opens whole, and a tab that still runs one of them destroys nothing.
+// What the browsers of all releases stored or exported opens whole.
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readBackup } from "../../src/backup/read-backup.ts";
-import { otherCopyStore } from "../../src/backup/other-copies.ts";
 import { withWork } from "../../src/runtime/storage/lab-versions.ts";
 import { createProgressStore } from "../../src/runtime/storage/progress-store.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";
-import { storeMakingRoom } from "../../src/runtime/storage/storage-room.ts";
+import { importOldProgress } from "../../src/runtime/storage/upgrade/old-progress.ts";
 import { markOf } from "../../src/runtime/storage/work/quiz-progress.ts";
 
 const RELEASED = `${import.meta.dirname}/../released`;
@@ -34,7 +33,7 @@ function storageWith(old: string, room = Infinity) {
 
 async function visit(storage: ReturnType<typeof storageWith>) {
   const store = createProgressStore(storage);
-  await store.upgrade();
+  await importOldProgress(storage, store);
   return store;
 }
 
@@ -53,14 +52,17 @@ function expectWhole(progress, old): void {
   }
 }
 
-test("each release has samples", () => expect(RELEASES).toHaveLength(10));
+test("each release has samples", () => expect(RELEASES).toHaveLength(11));
 
-describe.each(RELEASES)("%s", (release) => {
-  test("opens whole from the browser, before and after its record is stored", async () => {
+describe.each(RELEASES.filter((name) => name !== "stored-0.11.0"))("%s", (release) => {
+  test("opens whole from the browser, at once and from the stored record", async () => {
     const storage = storageWith(oldTextOf(release));
     const old = JSON.parse(oldTextOf(release));
-    expectWhole(createProgressStore(storage).state().progress, old);
-    await visit(storage);
+    const store = createProgressStore(storage);
+    const imported = importOldProgress(storage, store);
+    expectWhole(store.state().progress, old);
+    await imported;
+    expect([...storage.texts.keys()]).toEqual(["workbook.record"]);
     expectWhole(readProgress(storage.getItem("workbook.record")).progress, old);
   });
 
@@ -96,38 +98,28 @@ describe("the data of 0.10.0", () => {
   const old = JSON.parse(text);
   const solve = (id: string) => (progress) => withWork(progress, { id, version: 1, points: 1 }, { passed: true });
 
-  test("stays readable for a tab of that release, whose further work is added to the new work", async () => {
+  test("joins a record that exists already", async () => {
     const storage = storageWith(text);
-    const store = await visit(storage);
-    store.update(solve("new/lab"));
-    expect(JSON.parse(storage.getItem(OLD_KEY))).toMatchObject(old);
-    storage.setItem(OLD_KEY, JSON.stringify(solve("packet/whole-trip")(old)));
-    store.update(solve("new/other"));
-    const { labs, completed } = (await visit(storage)).state().progress;
-    expect(Object.keys(labs)).toEqual(expect.arrayContaining(["new/lab", "new/other", "packet/whole-trip"]));
-    expect(completed).toEqual(["packet"]);
-    // That release removes its key when it is told to delete everything, or cannot read it.
-    storage.removeItem(OLD_KEY);
-    expect((await visit(storage)).state().progress.labs).toEqual(labs);
+    createProgressStore(storage).update(solve("new/lab"));
+    const { labs } = (await visit(storage)).state().progress;
+    expect(labs).toEqual({ ...old.labs, "new/lab": expect.objectContaining({ passed: true }) });
   });
 
-  test("sets newer work aside when a tab of that release edits the same lab, but not that tab's own drafts", async () => {
-    const storage = storageWith(text);
+  test("completes its pages on the next visit, if the first was left too early", async () => {
+    const first = storageWith(JSON.stringify(solve("packet/whole-trip")(old)));
+    void visit(first);
+    const next = storageWith("");
+    next.texts.clear();
+    for (const entry of first.texts) next.texts.set(...entry);
+    expect(createProgressStore(next).state().progress.completed).toEqual([]);
+    expect((await visit(next)).state().progress.completed).toEqual(["packet"]);
+  });
+
+  test("is kept for export if it is damaged", async () => {
+    const storage = storageWith(text.slice(0, -9));
+    await visit(storage);
     const store = await visit(storage);
-    const edit = (draft: string, savedAt: number) => (progress) =>
-      withWork(progress, { id: "both/lab", version: 1, points: 1 }, { files: { "a.yaml": draft }, savedAt });
-    store.update(edit("in the new tab", 10));
-    for (const savedAt of [20, 30, 40]) {
-      storage.setItem(OLD_KEY, JSON.stringify(edit(`old tab at ${savedAt}`, savedAt)(old)));
-      // A screen can write before the upgrade has loaded.
-      store.update(solve("new/lab"));
-      await store.upgrade();
-    }
-    expect(store.state().progress.labs["both/lab"].files).toEqual({ "a.yaml": "old tab at 40" });
-    const copies = [...storage.texts]
-      .filter(([key]) => key.startsWith("workbook.copy."))
-      .map(([, copy]) => otherCopyStore.parse(JSON.parse(copy)));
-    expect(copies).toMatchObject([{ copy: { id: "both/lab", lab: { files: { "a.yaml": "in the new tab" } } } }]);
+    expect([store.state().storageError, store.damaged()]).toEqual(["damaged", text.slice(0, -9)]);
   });
 
   test("is upgraded once, so it does not undo a later choice", async () => {
@@ -147,13 +139,19 @@ describe("the data of 0.10.0", () => {
     expect([storageError, [...storage.texts]]).toEqual(["full", [[OLD_KEY, text]]]);
   });
 
-  test("gives up its room to the record, or to other work once it is upgraded", async () => {
+  test("gives up its room to the record", async () => {
     const tight = storageWith(text, 1.2 * text.length);
     expect((await visit(tight)).state().storageError).toBeUndefined();
     expectWhole((await visit(tight)).state().progress, old);
-    const roomy = storageWith(text, 2.2 * text.length);
-    expect(storeMakingRoom(roomy, "other", text.repeat(2))).toBe(false);
-    await visit(roomy);
-    expect([storeMakingRoom(roomy, "other", text), roomy.getItem(OLD_KEY)]).toEqual([true, null]);
   });
+});
+
+test("the record of 0.11.0 opens unchanged, without what its upgrade left behind", async () => {
+  const stored = JSON.parse(read("stored-0.11.0/local-storage.json"));
+  const storage = storageWith("");
+  for (const [key, text] of Object.entries(stored)) storage.texts.set(key, text);
+  expect((await visit(storage)).state().progress).toEqual(JSON.parse(stored["workbook.record"]));
+  expect([...storage.texts.keys()].filter((key) => key.startsWith(OLD_KEY))).toEqual([]);
+  const { backup } = readBackup(read("stored-0.11.0/kube-workbook-progress.json"));
+  expect(backup).toMatchObject(JSON.parse(stored["workbook.record"]));
 });

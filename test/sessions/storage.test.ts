@@ -9,6 +9,7 @@ import { type LabMoment, MOMENT_SCHEMA, packMoment } from "../../src/runtime/pro
 import { createProgressStore } from "../../src/runtime/storage/progress-store.ts";
 import { mergeProgress, noProgress } from "../../src/runtime/storage/progress.ts";
 import { readProgress } from "../../src/runtime/storage/read-progress.ts";
+import { importOldProgress } from "../../src/runtime/storage/upgrade/old-progress.ts";
 
 const id = "probes/slow-starter";
 const moment: LabMoment = {
@@ -96,7 +97,7 @@ describe("full storage", () => {
 
   test("damaged progress is not deleted when there is no room for its copy", () => {
     const storage = storageOf();
-    storage.setItem("workbook.progress", "{broken");
+    storage.setItem("workbook.record", "{broken");
     storage.isFull = true;
     expect(createProgressStore(storage).damaged()).toBe("{broken");
   });
@@ -124,7 +125,9 @@ describe("stored clusters", () => {
 
   test("that 0.1.0 left in the tab move to the database, and their commands to the progress", async () => {
     const database = databaseOf();
-    const progress = createProgressStore(storageOf("local-storage.json"));
+    const storage = storageOf("local-storage.json");
+    const progress = createProgressStore(storage);
+    await importOldProgress(storage, progress);
     await inTab(database, storageOf("session-storage.json"), progress).migrated;
     const commands = ["kubectl apply -f app.yaml", "sleep 3.174", "sleep 3; kubectl get pods"];
     expect(await inTab(database).find(id)).toMatchObject({ commands, moment: { now: 6939 } });

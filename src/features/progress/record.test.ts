@@ -7,6 +7,7 @@ import { writeBackup } from "../../backup/backup-file.ts";
 import { collectBackup, deleteAllWork, importBackup } from "../../backup/backup.ts";
 import { readBackup } from "../../backup/read-backup.ts";
 import { withBest } from "../../runtime/storage/best-work.ts";
+import { importOldProgress } from "../../runtime/storage/upgrade/old-progress.ts";
 import { createProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
 import { noProgress, type Progress, scoreOf, versionsOf } from "../../runtime/storage/progress.ts";
 import { ticksOf, withTicks } from "../../runtime/storage/work/interview-marks.ts";
@@ -72,7 +73,7 @@ const POINTS = ["race", "drain", "signals"];
 const LABS = course.labs.filter(({ level }) => level?.series === "termination" || level?.finale === true);
 const RELEASED = `${import.meta.dirname}/../../../test/released`;
 const OLD_TEXTS = readdirSync(RELEASED)
-  .filter((name) => name.startsWith("stored"))
+  .filter((name) => name.startsWith("stored") && name !== "stored-0.11.0")
   .map((name) => JSON.parse(readFileSync(`${RELEASED}/${name}/local-storage.json`, "utf8"))["workbook.progress"]);
 
 /** Stores a grade as a lab's screen does. */
@@ -179,8 +180,7 @@ const ACTIONS = {
     fc.constantFrom(...OLD_TEXTS),
     async (text) => {
       localStorage.setItem("workbook.progress", text);
-      progressStore().reread();
-      await progressStore().upgrade();
+      await importOldProgress(localStorage, progressStore());
       expectKept(readBackup(text).backup);
     },
   ],

@@ -69,11 +69,12 @@ function storeWithFewerMilestones(project: Project): void {
     Number(solved.includes(version)) + Number(version === solved.findLast(({ stage }) => stage === version.stage));
   const automatic = history.filter((version) => !isMilestone(project, version));
   const milestones = history.filter((version) => isMilestone(project, version));
-  const fitsWithout = (removed: readonly StoredVersion[]): boolean => {
+  partlyStored.delete(id);
+  for (const removed of growingPartsOf(milestones.toSorted((one, other) => rankOf(one) - rankOf(other)))) {
     const part: Project = { ...withoutVersions(project, [...automatic, ...removed]), thinned: "milestones" };
-    return storeMakingRoom(localStorage, PROJECT_PREFIX + id, JSON.stringify(part));
-  };
-  const trials = [...growingPartsOf(milestones.toSorted((one, other) => rankOf(one) - rankOf(other)))];
-  if (trials.some(fitsWithout)) partlyStored.add(id);
-  else partlyStored.delete(id);
+    const isStored = storeMakingRoom(localStorage, PROJECT_PREFIX + id, JSON.stringify(part));
+    if (!isStored) continue;
+    partlyStored.add(id);
+    return;
+  }
 }

@@ -1,13 +1,12 @@
 // Version 0.5.0 kept a copy of a project's files in the progress of each stage, with earlier sets below `saved/`. Only a
 // stage's card says which labs form a project, so the copies join its history when a stage is opened. Until then, an
 // import puts each one into the project store under an id of its own, where no merge can drop it.
-import type { FileTexts } from "@workbook/labs";
 import { progressStore } from "../../runtime/storage/progress-store.ts";
 import { type Progress, versionsOf, withVersions } from "../../runtime/storage/progress.ts";
-import { filesWhere, isSameSet, mergeProjects, newProject, versionsIn, withKept } from "../project/project-history.ts";
-import type { Version, Project, FileSet } from "../../runtime/storage/work/project-format.ts";
+import { setAt, splitSavedSets } from "../project/file-sets.ts";
+import { isSameSet, mergeProjects, newProject, versionsIn, withKept } from "../project/project-history.ts";
+import type { Version, Project } from "../../runtime/storage/work/project-format.ts";
 import { projectStore, storedProject } from "../project/project-store.ts";
-import { directoryOfSet, savedSetsIn } from "../project/saved-files.ts";
 
 /** The work that can be a stage's, whose files are all in directories. Each id is `LAB@VERSION@TIME`. */
 export function stageCopiesIn({ labs }: Progress): readonly Project[] {
@@ -57,23 +56,6 @@ export function dropCopies(stages: readonly string[]): void {
     });
     return { ...progress, labs: { ...progress.labs, ...Object.fromEntries(emptied) } };
   });
-}
-
-/** Saved sets have no date, so they get that of the files around them. */
-export function splitSavedSets(
-  all: FileTexts,
-  editedAt: number,
-): { readonly files: FileTexts; readonly saved: readonly Version[] } {
-  const sets = savedSetsIn(all);
-  return {
-    files: filesWhere(all, (path) => !sets.some((set) => path.startsWith(directoryOfSet(set)))),
-    saved: sets.map(({ stage, files }) => ({ ...setAt(stage, files, editedAt), reason: "replaced" })),
-  };
-}
-
-/** Files of which only the stage is known. */
-export function setAt(stage: number, files: FileTexts, editedAt: number): FileSet {
-  return { files, editedAt, stage, reached: stage, completed: Math.max(0, stage - 1) };
 }
 
 /** 0 if it is no copy of these stages. */

@@ -2,7 +2,7 @@
 import { isRecord, isTime } from "../protocol/record.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { dateAfter } from "./progress.ts";
-import { OLD_PLACE_KEY, upgradePlace } from "./upgrade/upgrade.ts";
+import { readOldPlace } from "./upgrade/old-progress.ts";
 
 /** A page's beginning, or one of its sections, labs or quiz questions. */
 export interface ReadingPosition {
@@ -19,10 +19,9 @@ export interface Place extends ReadingPosition {
 export const PLACE_KEY = "workbook.place";
 
 export function loadPlace(): Place | undefined {
-  const stored = ignoreErrors((): unknown => {
-    const old = localStorage.getItem(OLD_PLACE_KEY);
-    return JSON.parse(localStorage.getItem(PLACE_KEY) ?? "null") ?? (old === null ? undefined : upgradePlace(old));
-  });
+  const stored = ignoreErrors(
+    (): unknown => JSON.parse(localStorage.getItem(PLACE_KEY) ?? "null") ?? readOldPlace(localStorage),
+  );
   return isPlace(stored) ? stored : undefined;
 }
 

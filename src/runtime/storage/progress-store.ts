@@ -2,8 +2,7 @@ import { requestPersistence } from "./persistence.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { isSameWork, mergeProgress, noProgress, type Progress } from "./progress.ts";
 import { readProgress } from "./read-progress.ts";
-import { markUpgraded, OLD_KEY, pendingOldText, storeOverOld } from "./upgrade/old-progress.ts";
-import { keepOverwrittenWork, MERGED_KEY, noteMergedWork } from "./upgrade/old-tab-edits.ts";
+import { importOldProgress } from "./upgrade/old-progress.ts";
 import { storeMakingRoom, type WorkStorage } from "./storage-room.ts";
 
 /** The progress in this browser. Without storage it is kept in memory, and its state reports the error. */
@@ -17,8 +16,8 @@ export interface ProgressStore {
   dropDamaged(): void;
   /** Takes over what another tab has stored or deleted. */
   reread(): void;
-  /** Stores the work that was found in an older format, which `state` shows from the start. It loads code only if there is any. */
-  upgrade(): Promise<void>;
+  /** Adds the work in another record's text. Returns false unless all of it is stored, if only as damaged. */
+  merge(text: string): boolean;
 }
 
 export interface ProgressState {
@@ -36,20 +35,19 @@ let store: ProgressStore | undefined;
 
 /** One store for the page, so that all its parts see the same. */
 export function progressStore(): ProgressStore {
-  store ??= syncAcrossTabs(createProgressStore(browserStorage()));
+  store ??= openInBrowser();
   return store;
 }
 
-function syncAcrossTabs(target: ProgressStore): ProgressStore {
-  // If its code cannot be loaded, the next page tries again.
-  const upgrade = (): void => void target.upgrade().catch(() => undefined);
+function openInBrowser(): ProgressStore {
+  const storage = browserStorage();
+  const opened = createProgressStore(storage);
+  // If a part of its code cannot be loaded, the next page tries again.
+  if (storage !== undefined) void importOldProgress(storage, opened).catch(() => undefined);
   addEventListener("storage", ({ key }) => {
-    if (![PROGRESS_KEY, OLD_KEY, DELETION_KEY, null].includes(key)) return;
-    target.reread();
-    upgrade();
+    if ([PROGRESS_KEY, DELETION_KEY, null].includes(key)) opened.reread();
   });
-  upgrade();
-  return target;
+  return opened;
 }
 
 /** Undefined if the reader's settings deny it. */
@@ -82,7 +80,7 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     // Another tab may have stored something meanwhile.
     const latest = mergeProgress(load(storage).progress, state.progress);
     const progress = edit(latest);
-    change({ progress, storageError: saveMerged(storage, progress) ?? stickyError(state.storageError) });
+    change({ progress, storageError: saveProgress(storage, progress) ?? stickyError(state.storageError) });
     void requestPersistence();
   };
   return {
@@ -93,7 +91,7 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     },
     update,
     clear: () => {
-      for (const key of [OLD_KEY, MERGED_KEY, PROGRESS_KEY, DAMAGED_KEY]) ignoreErrors(() => storage?.removeItem(key));
+      for (const key of [PROGRESS_KEY, DAMAGED_KEY]) ignoreErrors(() => storage?.removeItem(key));
       ignoreErrors(() => storage?.setItem(DELETION_KEY, String(Math.random())));
       change({ progress: noProgress, storageError: storage === undefined ? "denied" : undefined });
     },
@@ -103,20 +101,13 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
       // Changes that could not be stored exist only here, so another tab's write must not replace them.
       change(isUnsaved(state) ? { ...state, progress: mergeProgress(stored.progress, state.progress) } : stored);
     },
-    upgrade: async () => {
-      const text = storage && ignoreErrors(() => pendingOldText(storage));
-      const read = text === undefined ? undefined : readProgress(text);
-      if (storage === undefined || text === undefined || read?.kind !== "read") return;
-      const markBefore = deletionMark(storage);
-      const { withCompletedPages } = await import("./upgrade/completed-pages.ts");
-      if (deletionMark(storage) !== markBefore) return;
-      update((progress) => mergeProgress(progress, withCompletedPages(read)));
-      if (!isUnsaved(state)) markUpgraded(storage, text);
+    merge: (text) => {
+      const { progress, isDamaged, isSafe } = readSettingDamageAside(storage, text);
+      if (isDamaged) state = { ...state, storageError: "damaged" };
+      update((own) => mergeProgress(own, progress ?? noProgress));
+      return isSafe && !isUnsaved(state);
     },
-    damaged: () =>
-      ignoreErrors(
-        () => storage?.getItem(DAMAGED_KEY) ?? storage?.getItem(PROGRESS_KEY) ?? storage?.getItem(OLD_KEY),
-      ) ?? undefined,
+    damaged: () => ignoreErrors(() => storage?.getItem(DAMAGED_KEY) ?? storage?.getItem(PROGRESS_KEY)) ?? undefined,
     dropDamaged: () => {
       ignoreErrors(() => storage?.removeItem(DAMAGED_KEY));
       change({ ...state, storageError: state.storageError === "damaged" ? undefined : state.storageError });
@@ -135,49 +126,35 @@ function stickyError(error: StorageError | undefined): StorageError | undefined 
 }
 
 function load(storage: WorkStorage | undefined): ProgressState {
-  const texts = ignoreErrors(() => storage && [storage.getItem(PROGRESS_KEY) ?? undefined, pendingOldText(storage)]);
-  if (storage === undefined || texts === undefined) return { progress: noProgress, storageError: "denied" };
-  const current = readKey(storage, PROGRESS_KEY, texts[0]);
-  const old = readKey(storage, OLD_KEY, texts[1]);
-  const isDamaged = current.isDamaged || old.isDamaged || storage.getItem(DAMAGED_KEY) !== null;
-  return {
-    progress: old.progress === noProgress ? current.progress : mergeProgress(current.progress, old.progress),
-    storageError: isDamaged ? "damaged" : undefined,
-  };
-}
-
-function readKey(
-  storage: WorkStorage,
-  key: string,
-  text: string | undefined,
-): { readonly progress: Progress; readonly isDamaged: boolean } {
-  if (text === undefined) return { progress: noProgress, isDamaged: false };
-  const read = readProgress(text);
-  if (read.kind === "read" && read.lost.length === 0) return { progress: read.progress, isDamaged: false };
-  // The damaged text is replaced only once a copy of it is safe.
-  if (save(storage, DAMAGED_KEY, text) === undefined) {
-    if (read.kind === "damaged") ignoreErrors(() => storage.removeItem(key));
-    else if (key === PROGRESS_KEY) save(storage, key, JSON.stringify(read.progress));
+  const text = ignoreErrors(() => storage?.getItem(PROGRESS_KEY));
+  if (storage === undefined || text === undefined) return { progress: noProgress, storageError: "denied" };
+  const read = text === null ? undefined : readSettingDamageAside(storage, text);
+  if (read?.isDamaged === true && read.isSafe) {
+    if (read.progress === undefined) ignoreErrors(() => storage.removeItem(PROGRESS_KEY));
+    else save(storage, PROGRESS_KEY, JSON.stringify(read.progress));
   }
-  return { progress: read.kind === "read" ? read.progress : noProgress, isDamaged: true };
+  const isDamaged = read?.isDamaged === true || storage.getItem(DAMAGED_KEY) !== null;
+  return { progress: read?.progress ?? noProgress, storageError: isDamaged ? "damaged" : undefined };
 }
 
-/** The progress includes the work of a pending old text, which must not cost the stored record any of its own. */
-function saveMerged(storage: WorkStorage | undefined, progress: Progress): StorageError | undefined {
-  const old = storage && ignoreErrors(() => pendingOldText(storage));
-  if (storage === undefined || old === undefined) return saveProgress(storage, progress);
-  const isKept = ignoreErrors(() => keepOverwrittenWork(storage, { record: storage.getItem(PROGRESS_KEY) ?? "", old }));
-  const error = isKept === false ? "full" : saveProgress(storage, progress);
-  if (error === undefined) noteMergedWork(storage, old);
-  return error;
+interface ReadRecord {
+  /** Undefined if none of the text is readable. */
+  readonly progress: Progress | undefined;
+  readonly isDamaged: boolean;
+  /** Whether the text may be replaced. A damaged one may only once its copy is stored. */
+  readonly isSafe: boolean;
+}
+
+function readSettingDamageAside(storage: WorkStorage | undefined, text: string): ReadRecord {
+  const read = readProgress(text);
+  const isDamaged = read.kind === "damaged" || read.lost.length > 0;
+  const isSafe = !isDamaged || save(storage, DAMAGED_KEY, text) === undefined;
+  return { progress: read.kind === "read" ? read.progress : undefined, isDamaged, isSafe };
 }
 
 /** In full storage, a best work that equals the present work gives up its room. Opening the lab copies it again. */
 function saveProgress(storage: WorkStorage | undefined, progress: Progress): StorageError | undefined {
-  const store = (text: string): StorageError | undefined =>
-    ignoreErrors(() => storage && storeOverOld(storage, PROGRESS_KEY, text)) === true
-      ? undefined
-      : save(storage, PROGRESS_KEY, text);
+  const store = (text: string): StorageError | undefined => save(storage, PROGRESS_KEY, text);
   const error = store(JSON.stringify(progress));
   const repeated =
     error === "full" ? Object.entries(progress.labs).filter(([, lab]) => lab.best && isSameWork(lab.best, lab)) : [];

@@ -11,6 +11,7 @@ import {
   PROGRESS_SCHEMA,
   withVersions,
 } from "./progress.ts";
+import { storageText } from "../../text/storage.ts";
 import { readProgress } from "./read-progress.ts";
 
 const texts = fc.dictionary(fc.constantFrom("web.yaml", "a", "b"), fc.string());
@@ -85,13 +86,12 @@ test("merging twice changes nothing", async () => {
 
 describe("damage", () => {
   test.each([
-    ["no JSON", "{", "it is not JSON"],
-    ["a list", "[]", "it is not an object"],
-    [
-      "another version",
-      `{"schema":"workbook.progress/v9"}`,
-      `its schema is "workbook.progress/v9", expected workbook.progress/v2`,
-    ],
+    ["a text", "hello", storageText.noExport()],
+    ["a list", "[]", storageText.noExport()],
+    ["an unrelated object", `{"name":"shop"}`, storageText.noExport()],
+    ["a recording", `{"schema":"workbook.recording/v1"}`, storageText.noExport()],
+    ["half an export", `{"schema":"workbook.progress/v2","labs":{`, storageText.brokenExport()],
+    ["another version", `{"schema":"workbook.progress/v9"}`, storageText.newerExport()],
   ])("%s is named", (_, text, why) => {
     expect(readProgress(text)).toEqual({ kind: "damaged", why });
   });

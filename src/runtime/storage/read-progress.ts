@@ -2,6 +2,7 @@
 import { storageText } from "../../text/storage.ts";
 import { isAnswers } from "../protocol/answers.ts";
 import { isLines, isRecord, isTime } from "../protocol/record.ts";
+import { ignoreErrors } from "./ignore-errors.ts";
 import {
   type AnswerRecord,
   type BestWork,
@@ -28,18 +29,9 @@ export type ProgressReadResult =
   | { readonly kind: "damaged"; readonly why: string };
 
 export function readProgress(text: string): ProgressReadResult {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch {
-    return { kind: "damaged", why: storageText.notJson() };
-  }
-  if (!isRecord(parsed)) return { kind: "damaged", why: storageText.notAnObject() };
-  const value = upgradeProgress(parsed);
-  if (value["schema"] !== PROGRESS_SCHEMA) {
-    const found = JSON.stringify(value["schema"]) ?? storageText.noSchema();
-    return { kind: "damaged", why: storageText.wrongSchema({ found, expected: PROGRESS_SCHEMA }) };
-  }
+  const parsed = ignoreErrors((): unknown => JSON.parse(text));
+  const value = isRecord(parsed) ? upgradeProgress(parsed) : {};
+  if (value["schema"] !== PROGRESS_SCHEMA) return { kind: "damaged", why: whyUnreadable(text, value["schema"]) };
   const lost: string[] = [];
   const readEach = <Entry>(name: string, read: (entry: unknown) => Entry | undefined): Record<string, Entry> => {
     const stored = value[name] ?? {};
@@ -62,6 +54,14 @@ export function readProgress(text: string): ProgressReadResult {
     completed: isLines(completed) ? completed : [],
   };
   return { kind: "read", progress, lost, isUpgraded: value !== parsed };
+}
+
+/** What the schemas of all versions begin with. */
+const SCHEMA_NAME = "workbook.progress/";
+
+function whyUnreadable(text: string, schema: unknown): string {
+  if (typeof schema === "string" && schema.startsWith(SCHEMA_NAME)) return storageText.newerExport();
+  return schema === undefined && text.includes(SCHEMA_NAME) ? storageText.brokenExport() : storageText.noExport();
 }
 
 export function readLab(value: unknown): LabProgress | undefined {

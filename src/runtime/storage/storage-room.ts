@@ -1,5 +1,4 @@
 // All work shares the few megabytes of `localStorage`, and a project's automatic versions matter least.
-import { dropUpgradedProgress } from "./upgrade/old-progress.ts";
 import { automaticVersionsIn, growingPartsOf, withoutVersions } from "./work/history-thinning.ts";
 import { isProject, type Project, PROJECT_PREFIX } from "./work/project-format.ts";
 
@@ -11,7 +10,6 @@ export type WorkStorage = Pick<Storage, "getItem" | "setItem" | "removeItem" | "
  */
 export function storeMakingRoom(storage: WorkStorage, key: string, text: string): boolean {
   if (tryToStore(storage, key, text)) return true;
-  if (dropUpgradedProgress(storage) && tryToStore(storage, key, text)) return true;
   const own = projectIn(text);
   const others = storedProjects(storage).filter(([otherKey]) => otherKey !== key);
   const projects = [...others.map(([, project]) => project), ...(own === undefined ? [] : [own])];

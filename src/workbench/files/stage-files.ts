@@ -14,7 +14,8 @@ import {
 } from "../../kinds/project/project-history.ts";
 import type { Project, FileSet } from "../../runtime/storage/work/project-format.ts";
 import { projectStore } from "../../kinds/project/project-store.ts";
-import { dropCopies, projectWithCopies, setAt } from "../../kinds/upgrade/stage-copies.ts";
+import { setAt } from "../../kinds/project/file-sets.ts";
+import { dropCopies, projectWithCopies } from "../../kinds/upgrade/stage-copies.ts";
 import { givenFilesOf, type StageBench } from "./lab-files.ts";
 
 /** Until the learner edits a file, the project has this stage's checkpoint or starter files, and no date. */

@@ -12,7 +12,7 @@ import {
   withReplaced,
 } from "../../../kinds/project/project-history.ts";
 import type { Project, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { setAt, splitSavedSets } from "../../../kinds/upgrade/stage-copies.ts";
+import { setAt, splitSavedSets } from "../../../kinds/project/file-sets.ts";
 import { editedFiles, givenFilesOf, type StageBench } from "../../../workbench/files/lab-files.ts";
 import { editOf, filesAt, ownFilesIn, topOf, withEdit, withOffer } from "../../../workbench/files/stage-files.ts";
 import type { SessionStart } from "../../../workbench/session/load-start-state.ts";

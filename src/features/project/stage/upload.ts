@@ -4,7 +4,7 @@ import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { isBinary } from "../../../runtime/own-files/binary.ts";
 import { filesWhere } from "../../../kinds/project/project-history.ts";
 import type { Version, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { setAt, splitSavedSets } from "../../../kinds/upgrade/stage-copies.ts";
+import { setAt, splitSavedSets } from "../../../kinds/project/file-sets.ts";
 import { projectText } from "../text/project.ts";
 
 /** The files and their history must fit in the browser's storage. */

@@ -1,55 +1,45 @@
-// Releases up to 0.10.0 keep the progress under a key of their own, and discard a text there that they cannot read. So that
-// text stays, for a tab that still runs such a release, until its room is needed. Once its work is in the record, it gets a
-// mark. That tab's next write drops the mark, and the work is merged again.
+// Releases up to 0.10.0 kept the progress and the reader's place under keys of their own.
 import { ignoreErrors } from "../ignore-errors.ts";
-import { readProgress } from "../read-progress.ts";
+import type { ProgressStore } from "../progress-store.ts";
 
 type Texts = Pick<Storage, "getItem" | "setItem" | "removeItem">;
 
-export const OLD_KEY = "workbook.progress";
+const PROGRESS_KEY = "workbook.progress";
+const PLACE_KEY = "kube-workbook-place";
 
-const MARK = '{"isUpgraded":true,';
+/** Release 0.11.0 left the old text in place once it had its work. It began that text with this mark, and added this key. */
+const IMPORTED_MARK = '{"isUpgraded":true,';
+const MERGED_KEY = "workbook.progress.merged";
 
-/** The old text, unless the record has all of its work. */
-export function pendingOldText(storage: Texts): string | undefined {
-  const text = storage.getItem(OLD_KEY);
-  return text === null || text.startsWith(MARK) ? undefined : text;
+/** Exists until the record says which pages the imported work has completed. */
+const UNFINISHED_KEY = "workbook.progress.upgrading";
+
+/** Moves the old progress into the record before it returns. Only the completed pages follow later, because their rules are large. */
+export async function importOldProgress(storage: Texts, store: ProgressStore): Promise<void> {
+  const text = storage.getItem(PROGRESS_KEY);
+  // The record may need their room.
+  for (const key of [PROGRESS_KEY, MERGED_KEY]) storage.removeItem(key);
+  if (text !== null && !text.startsWith(IMPORTED_MARK)) {
+    ignoreErrors(() => storage.setItem(UNFINISHED_KEY, ""));
+    if (!store.merge(text)) {
+      storage.removeItem(UNFINISHED_KEY);
+      storage.setItem(PROGRESS_KEY, text);
+    }
+  }
+  const isUnfinished = (): boolean => storage.getItem(UNFINISHED_KEY) !== null;
+  if (!isUnfinished()) return;
+  const { withCompletedPages } = await import("./completed-pages.ts");
+  // All work may have been deleted meanwhile.
+  if (isUnfinished()) store.update((progress) => withCompletedPages({ progress, isUpgraded: true }));
+  if (store.state().storageError !== "full") storage.removeItem(UNFINISHED_KEY);
 }
 
-/** Call it once the record with the work of this text is stored. */
-export function markUpgraded(storage: Texts, text: string): void {
-  if (storage.getItem(OLD_KEY) !== text) return;
-  if (!write(storage, OLD_KEY, MARK + text.slice(text.indexOf("{") + 1))) storage.removeItem(OLD_KEY);
+/** The old place was `PAGE`, `PAGE#HEADING` or `PAGE##LAB`. */
+export function readOldPlace(storage: Texts): unknown {
+  const [page, heading, lab] = storage.getItem(PLACE_KEY)?.split("#") ?? [];
+  return { page, heading: heading === "" ? undefined : heading, lab, at: 0 };
 }
 
-/** Returns whether that has freed any room. */
-export function dropUpgradedProgress(storage: Texts): boolean {
-  const isUpgraded = storage.getItem(OLD_KEY)?.startsWith(MARK) === true;
-  if (isUpgraded) storage.removeItem(OLD_KEY);
-  return isUpgraded;
-}
-
-/**
- * Stores a record that has the work of a pending text: beside it, or else in its room. Returns false, and changes nothing, if
- * no whole text is pending or the record fits neither way.
- */
-export function storeOverOld(storage: Texts, key: string, text: string): boolean {
-  const old = pendingOldText(storage);
-  if (old === undefined) return false;
-  if (write(storage, key, text)) return true;
-  const read = readProgress(old);
-  if (read.kind === "damaged" || read.lost.length > 0) return false;
-  storage.removeItem(OLD_KEY);
-  const isStored = write(storage, key, text);
-  if (!isStored) write(storage, OLD_KEY, old);
-  return isStored;
-}
-
-function write(storage: Texts, key: string, text: string): boolean {
-  return (
-    ignoreErrors(() => {
-      storage.setItem(key, text);
-      return true;
-    }) ?? false
-  );
+export function deleteOldData(storage: Texts): void {
+  for (const key of [PROGRESS_KEY, PLACE_KEY, UNFINISHED_KEY]) storage.removeItem(key);
 }

@@ -55,11 +55,3 @@ export function upgradeItemId(id: string): string {
   if (series === undefined) return id;
   return `interview/${series.replace("termination", "pod-termination").replace("ip-classes", "address-classes")}`;
 }
-
-/** Releases up to 0.10.0 kept the reader's place under this key, as `PAGE`, `PAGE#HEADING` or `PAGE##LAB`. */
-export const OLD_PLACE_KEY = "kube-workbook-place";
-
-export function upgradePlace(text: string): Fields {
-  const [page, heading, lab] = text.split("#");
-  return { page, heading: heading === "" ? undefined : heading, lab, at: 0 };
-}
