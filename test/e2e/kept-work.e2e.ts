@@ -1,11 +1,12 @@
 // A second action loses nothing of the first: a link after one's own work, an import after a quiz, a reload after a tick.
+// kept-work-elsewhere.e2e.ts repeats the tests that are tagged @ci in Firefox and WebKit.
 import type { Locator, Page } from "@playwright/test";
-import { labOf as findLab, quizzes } from "@workbook/labs";
-import { storedHashesById } from "../../src/cards/stored-hashes.ts";
+import { labOf as findLab } from "@workbook/labs";
 import { expect, expectSolved, test, waitForGrade, waitForLab } from "./support/page.ts";
-import { answer, openQuestion, pages, questionsOn } from "./support/quiz.ts";
+import { answer, openQuestion } from "./support/quiz.ts";
 import { solveLab } from "./support/solve-lab.ts";
 import { downloadText, exhaustStorage, importText, labAt, openProgress } from "./support/stored-work.ts";
+import { exportOfQuiz, QUIZ, TERMINATION } from "./support/termination-quiz.ts";
 
 async function copyLink(bench: Locator): Promise<string> {
   await bench.locator(".studio-menu > button").click();
@@ -65,20 +66,7 @@ test("a link to a lab brings the sender's answers, and stores none of them @ci",
   });
 });
 
-const TERMINATION = pages.find(({ id }) => id === "termination")!.path;
-const QUIZ = questionsOn("termination").map(({ item }) => item);
 const continueLink = (page: Page) => page.locator(".standing .button-main");
-
-/** An export in which the whole quiz was answered once, with this many mistakes. */
-function exportOfQuiz(mistakes: number): string {
-  const hashes = storedHashesById(quizzes);
-  const items = QUIZ.map((item, index) => {
-    const isRight = index >= mistakes;
-    const id = `termination/${item.id}`;
-    return [id, { isRight, wasRightFirst: isRight, attempts: 1, savedAt: 1, hash: hashes[id] }];
-  });
-  return JSON.stringify({ schema: "workbook.progress/v1", labs: {}, items: Object.fromEntries(items) });
-}
 
 async function openAnswer(page: Page): Promise<Locator> {
   const box = page.locator(".chapter-question");

@@ -1,7 +1,8 @@
 // Needs Debian's firefox-esr, webkit2gtk-driver, xvfb and xauth.
-import { existsSync, globSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { labOf } from "@workbook/labs";
+import { controlsOf } from "./support/browser-controls.ts";
 import { type Browser, withFirefox, withWebKit } from "./support/other-browsers.ts";
 import { embedPath } from "./support/page.ts";
 import { pages, questionsOn } from "./support/quiz.ts";
@@ -9,27 +10,6 @@ import { readReleased } from "./support/stored-work.ts";
 
 const ENTER = "\uE007";
 const ARROW_RIGHT = "\uE014";
-
-function controlsOf(browser: Browser) {
-  const find = (selector: string): string => `document.querySelector(${JSON.stringify(selector)})`;
-  const waitFor = (selector: string) =>
-    expect.poll(() => browser.evaluate(`${find(selector)} !== null`), { message: selector }).toBe(true);
-  const click = async (selector: string): Promise<void> => {
-    await waitFor(selector);
-    await browser.evaluate(`${find(selector)}.scrollIntoView({ block: "nearest", behavior: "instant" })`);
-    const { x, y } = JSON.parse(
-      String(await browser.evaluate(`JSON.stringify(${find(selector)}.getBoundingClientRect())`)),
-    );
-    const move = { type: "pointerMove", x: Math.round(x + 12), y: Math.round(y + 12) };
-    const presses = ["pointerDown", "pointerUp"].map((type) => ({ type, button: 0 }));
-    await browser.perform({ type: "pointer", id: "mouse", actions: [move, ...presses] });
-  };
-  const type = (text: string): Promise<unknown> => {
-    const actions = text.split("").flatMap((value) => ["keyDown", "keyUp"].map((kind) => ({ type: kind, value })));
-    return browser.perform({ type: "key", id: "keyboard", actions });
-  };
-  return { find, waitFor, click, type };
-}
 
 async function solveLab(browser: Browser): Promise<void> {
   const { find, waitFor, click, type } = controlsOf(browser);
@@ -57,9 +37,7 @@ async function solveLab(browser: Browser): Promise<void> {
 
 /** Follows a link, wins that level, answers a quiz's choices, and imports an export of 0.10.0. */
 async function keepWork(browser: Browser): Promise<void> {
-  const { find, waitFor, click, type } = controlsOf(browser);
-  const expectText = (selector: string, text: string) =>
-    expect.poll(() => browser.evaluate(`${find(selector)}?.textContent ?? ""`)).toContain(text);
+  const { find, waitFor, expectText, click, type, chooseFile } = controlsOf(browser);
   const row = 'li[data-chapter="termination"]';
 
   await browser.goto(readReleased("stored-0.10.0/links.txt").split("\n")[0]);
@@ -85,12 +63,7 @@ async function keepWork(browser: Browser): Promise<void> {
   await expectText(row, "1 of 10 done");
   await expectText(row, `quiz: ${choices.length} of`);
 
-  const file = `new File([${JSON.stringify(readReleased("stored-0.10.0/kube-workbook-progress.json"))}], "work.json")`;
-  await browser.evaluate(`((input, transfer) => {
-    transfer.items.add(${file});
-    input.files = transfer.files;
-    return input.dispatchEvent(new Event("change", { bubbles: true }));
-  })(${find("input[type=file]")}, new DataTransfer())`);
+  await chooseFile(readReleased("stored-0.10.0/kube-workbook-progress.json"));
   await expectText("#backups", "Imported.");
   await browser.goto("/progress/");
   await expectText(row, "2 of 10 done");
@@ -103,7 +76,7 @@ test("work is kept in Firefox", { tag: "@walk" }, async ({ baseURL }, info) => {
 });
 
 test("work is kept in WebKit", { tag: "@walk" }, async ({ baseURL }) => {
-  await withWebKit(String(baseURL), findWebKit(), keepWork);
+  await withWebKit(String(baseURL), keepWork);
 });
 
 test("a lab is solved in Firefox without console errors", { tag: "@walk" }, async ({ baseURL }, info) => {
@@ -111,18 +84,12 @@ test("a lab is solved in Firefox without console errors", { tag: "@walk" }, asyn
   await withFirefox(String(baseURL), info.outputPath("profile"), solveLab);
 });
 
-function findWebKit(): string {
-  const [binary = ""] = globSync("/usr/lib/*/webkit2gtk-*/MiniBrowser");
-  expect(binary, "install webkit2gtk-driver").not.toBe("");
-  return binary;
-}
-
 test("a lab is solved in WebKit without console errors", { tag: "@walk" }, async ({ baseURL }) => {
-  await withWebKit(String(baseURL), findWebKit(), solveLab);
+  await withWebKit(String(baseURL), solveLab);
 });
 
 test("in WebKit, a part of a magnified drawing moves as far as the pointer", { tag: "@walk" }, async ({ baseURL }) => {
-  await withWebKit(String(baseURL), findWebKit(), async ({ goto, evaluate, perform }) => {
+  await withWebKit(String(baseURL), async ({ goto, evaluate, perform }) => {
     const knob = `document.querySelector("[data-bench] .lab-picture [role=slider] .drawing-knob")`;
     const centerOfKnob = async () => {
       const box = JSON.parse(String(await evaluate(`JSON.stringify(${knob}.getBoundingClientRect())`)));

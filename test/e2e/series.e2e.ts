@@ -20,6 +20,7 @@ import {
   test,
 } from "./support/page.ts";
 import { solveLab } from "./support/solve-lab.ts";
+import { downloadText } from "./support/stored-work.ts";
 
 const chapter = readPages(top).find(({ id }) => id === "etcd")!.path;
 const levels = readLevels("etcd");
@@ -96,6 +97,19 @@ test("the index of labs moves between levels without a reload", async ({ page })
   await benchOf(page, finale.id);
   await closeLab(await moveTo(page, second.id));
   await expectBackAt(page.locator(".series .lab-open"));
+});
+
+test("the first finished series offers an export, in a browser that may delete its storage", async ({ page }) => {
+  await page.goto(`${embedPath}?lab=${finale.id}`);
+  const bench = await benchOf(page, finale.id);
+  await solveLab(
+    bench,
+    allLabs.find(({ id }) => id === finale.id)!,
+  );
+  expect(JSON.parse(await downloadText(page, "Export my work")).labs[finale.id].passed).toBe(true);
+  await page.reload();
+  await expect(bench.locator(".level-next")).toBeFocused();
+  await expect(page.getByRole("button", { name: "Export my work" })).toHaveCount(0);
 });
 
 test("an embedded finale leads to the next series, and offers the skipped levels", AXE, async ({ page }) => {

@@ -1,7 +1,7 @@
 // Drives the system's Firefox (WebDriver BiDi) and WebKitGTK (WebDriver), because Playwright needs builds of its own.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync } from "node:fs";
+import { globSync, mkdirSync } from "node:fs";
 import { createServer } from "node:http";
 import { expect } from "@playwright/test";
 import { freePort } from "../serve.ts";
@@ -83,11 +83,9 @@ interface Reply {
   readonly result: { readonly context?: string; readonly result?: { readonly value?: unknown } };
 }
 
-export async function withWebKit(
-  site: string,
-  binary: string,
-  use: (browser: Browser) => Promise<void>,
-): Promise<void> {
+export async function withWebKit(site: string, use: (browser: Browser) => Promise<void>): Promise<void> {
+  const [binary = ""] = globSync("/usr/lib/*/webkit2gtk-*/MiniBrowser");
+  expect(binary, "install webkit2gtk-driver").not.toBe("");
   const port = await freePort();
   const proxy = await recordingProxy(site);
   const { end } = launch("xvfb-run", ["-a", "-s", "-screen 0 1400x900x24", "WebKitWebDriver", `--port=${port}`]);
