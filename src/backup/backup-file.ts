@@ -14,6 +14,8 @@ export interface Backup extends Progress {
   readonly projects: readonly Project[];
   readonly otherCopies: readonly OtherCopy[];
   readonly place: Place | undefined;
+  /** The lines that wait to run, by the id of their cluster. */
+  readonly queues?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The work on one lab, incident, dock, playground or paper. An answer and its cluster are always chosen together. */
@@ -22,6 +24,7 @@ export interface WorkCopy {
   readonly lab?: LabProgress;
   readonly cluster?: DatedMoment;
   readonly paper?: ExamAttempt;
+  readonly queued?: readonly string[];
 }
 
 /** A copy that has given way to another, with the date of its work. */

@@ -37,12 +37,13 @@ function mayLoseSolution(one: LabWork | undefined, other: LabWork | undefined): 
   return !lengths.includes(0) && lengths[0] !== lengths[1];
 }
 
-export function copiesIn({ labs, clusters, papers }: Backup): ReadonlyMap<string, WorkCopy> {
+export function copiesIn({ labs, clusters, papers, queues = {} }: Backup): ReadonlyMap<string, WorkCopy> {
   const copies = new Map<string, WorkCopy>();
   const add = (part: WorkCopy): unknown => copies.set(part.id, { ...copies.get(part.id), ...part });
   for (const [id, lab] of Object.entries(labs)) add({ id, lab });
   for (const cluster of clusters) add({ id: cluster.moment.lab, cluster });
   for (const paper of papers) add({ id: paper.id, paper });
+  for (const [id, queued] of Object.entries(queues)) add({ id, queued });
   return copies;
 }
 
@@ -67,7 +68,7 @@ export function hasMore(copy: WorkCopy, other: WorkCopy): boolean {
 }
 
 /** Everything that the learner entered, as texts that can be compared. */
-function actionsIn({ lab, cluster, paper }: WorkCopy): readonly string[] {
+function actionsIn({ lab, cluster, paper, queued }: WorkCopy): readonly string[] {
   const draft = cluster?.draft ?? paper?.draft;
   // A replay on another engine moves the inputs in time.
   const inputs = cluster?.moment.inputs.map((input) => ({ ...input, at: 0, step: 0 }));
@@ -78,6 +79,7 @@ function actionsIn({ lab, cluster, paper }: WorkCopy): readonly string[] {
       ...labelEntries(`command ${version}`, commands),
     ]),
     ...labelEntries("input", inputs),
+    ...labelEntries("queued", queued ?? paper?.queued),
     ...(draft ? [`draft ${draft.text}`] : []),
     ...(paper === undefined ? [] : actionsInPaper(paper)),
   ];

@@ -20,6 +20,7 @@ const empty: Backup = {
   projects: [],
   otherCopies: [],
   place: undefined,
+  queues: {},
 };
 const incident = newIncident({ id: "incident/x", title: "Outage", level: 1 }, undefined);
 const collect = async () => (await collectBackup()).backup;
@@ -63,7 +64,7 @@ afterEach(() => {
 
 test("an export brings back everything that was deleted, even where nothing can be stored", async () => {
   const items = { "probes/q": [{ at: 1, isRight: true, isFirst: true, hash: "h" }] };
-  const work = { ...backupOf(["ls"], 1), items, incidents: [incident] };
+  const work = { ...backupOf(["ls"], 1), items, incidents: [incident], queues: { "play/free": ["pwd"] } };
   await importBackup(work);
   const { text } = writeBackup(await stored());
   deleteAllWork();

@@ -4,6 +4,7 @@ import type { Backup, OtherCopy, WorkCopy } from "./backup-file.ts";
 import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup-merge.ts";
 import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
 import { claimLab, revokeClaims } from "../runtime/storage/claim-lab.ts";
+import { queuedIds, storedQueue } from "../runtime/storage/command-queue.ts";
 import { examStore } from "../kinds/exam/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../kinds/incident/incident-attempt.ts";
 import { ignoreErrors } from "../runtime/storage/ignore-errors.ts";
@@ -41,6 +42,7 @@ export async function collectBackup(): Promise<CollectedBackup> {
       projects: projectStore.list(),
       otherCopies: otherCopyStore.list(),
       place: loadPlace(),
+      queues: Object.fromEntries(queuedIds().map((id) => [id, storedQueue(id).read()])),
     },
     unreadable: [
       ...new Set([
@@ -59,6 +61,7 @@ export function deleteAllWork(): void {
   ignoreErrors(() => localStorage.removeItem(PLACE_KEY));
   ignoreErrors(() => deleteOldData(localStorage));
   momentStore().clear();
+  for (const id of queuedIds()) storedQueue(id).write([]);
   for (const key of ignoreErrors(() => Object.keys(sessionStorage)) ?? [])
     if (key.startsWith("workbook.")) sessionStorage.removeItem(key);
   examStore.clear();
@@ -171,10 +174,11 @@ function storeAnswers(choices: readonly MergeChoice[]): boolean {
 }
 
 async function storeSession(choice: MergeChoice): Promise<boolean> {
-  const { id, cluster, paper } = choice[choice.chosen];
+  const { id, cluster, paper, queued = [] } = choice[choice.chosen];
   // A tab that still runs this work would overwrite it.
   const withdraw = claimLab(id, () => undefined);
   if (paper !== undefined) examStore.restore(paper);
+  storedQueue(id).write(queued);
   if (cluster === undefined) momentStore().forget(id);
   const hasCluster = cluster === undefined || (await momentStore().restore(cluster));
   withdraw();

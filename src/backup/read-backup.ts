@@ -1,4 +1,5 @@
 import { storageText } from "../text/storage.ts";
+import { isLines, isRecord } from "../runtime/protocol/record.ts";
 import { isPlace } from "../runtime/storage/place.ts";
 import { readProgress } from "../runtime/storage/read-progress.ts";
 import { withCompletedPages } from "../runtime/storage/upgrade/completed-pages.ts";
@@ -32,7 +33,8 @@ export function readBackup(text: string): ReadBackup {
     for (const [index, entry] of entries.entries()) if (entry === undefined) damaged.push(`${name}[${index}]`);
     return entries.filter((entry) => entry !== undefined);
   };
-  const { place } = fields;
+  const { place, queues = {} } = fields;
+  if (!isQueues(queues)) damaged.push("queues");
   if (place !== undefined && !isPlace(place)) damaged.push("place");
   const backup: Backup = {
     ...withCompletedPages(read),
@@ -42,8 +44,13 @@ export function readBackup(text: string): ReadBackup {
     projects: listOf("projects", projectStore.parse),
     otherCopies: listOf("otherCopies", otherCopyStore.parse),
     place: isPlace(place) ? place : undefined,
+    queues: isQueues(queues) ? queues : {},
   };
   if (damaged.length === 0) return { kind: "read", backup };
   const entries = damaged.slice(0, NAMED_MAX).join(", ") + (damaged.length > NAMED_MAX ? ", …" : "");
   return { kind: "damaged", why: storageText.damagedEntries({ entries }) };
+}
+
+function isQueues(value: unknown): value is NonNullable<Backup["queues"]> {
+  return isRecord(value) && Object.values(value).every(isLines);
 }

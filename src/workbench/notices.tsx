@@ -6,11 +6,10 @@ import { earlierWork, workOn } from "../runtime/storage/lab-versions.ts";
 import { isPlayground } from "../runtime/protocol/playground.ts";
 import type { Session } from "../runtime/protocol/session.ts";
 import { noticesText } from "../text/notices.ts";
-import { formatClock } from "./cluster/clock.ts";
+import { ReplacedHistory } from "./replaced-history.tsx";
 import { isOutdated } from "./session/outdated-cluster.ts";
 import type { ManagedSession } from "./session/use-managed-session.ts";
 import { useSession } from "./session/use-session.ts";
-import { workbenchText } from "./text/workbench.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -60,31 +59,6 @@ export function Notices({ card, managed, session }: Props): ReactNode {
   );
 }
 
-interface ReplacedProps extends Pick<Props, "session"> {
-  /** Says whose history it is. */
-  readonly prefix?: string;
-  readonly onRestore?: () => void;
-}
-
-/** The way back after a change at an earlier moment. */
-export function ReplacedHistory({ session, prefix = "", onRestore }: ReplacedProps): ReactNode {
-  const text = useSession(session, ({ frame }) => {
-    const span = frame?.replaced;
-    return span && workbenchText.replaced({ from: formatClock(span.from), to: formatClock(span.to) });
-  });
-  const restore = (): void => {
-    session.restoreReplaced();
-    onRestore?.();
-  };
-  return text === undefined ? null : (
-    <Notice text={prefix + text} action={workbenchText.forgetReplaced()} onAct={() => session.forgetReplaced()}>
-      <button type="button" className="button-text" onClick={restore}>
-        {workbenchText.restoreReplaced()}
-      </button>
-    </Notice>
-  );
-}
-
 function updateText({ stage }: BenchCard): string {
   return stage === undefined ? noticesText.updated() : noticesText.stageUpdated();
 }
@@ -110,7 +84,7 @@ export function Notice({ text, action, onAct, isWarning = false, children }: Not
 }
 
 /** A notice that needs to be read only once. */
-export function DismissibleNotice(props: Pick<NoticeProps, "text" | "isWarning" | "children">): ReactNode {
+export function DismissibleNotice(props: Pick<NoticeProps, "text" | "isWarning">): ReactNode {
   const [isDismissed, setDismissed] = useState(false);
   return isDismissed ? null : <Notice {...props} action={noticesText.dismiss()} onAct={() => setDismissed(true)} />;
 }

@@ -66,20 +66,22 @@ for (const [place, address] of [
   ["a stage of the project", `${embedPath}?lab=project/open`],
   ["an incident", `/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }).replace("/", "=")}`],
 ] as const)
-  test(`a queued line in ${place} runs once after a reload`, { tag: address === "/playground/" ? "@ci" : [] }, async ({
-    page,
-  }) => {
-    const bench = await benchAt(page, address);
-    await type(bench, "kubectl get nodes --watch");
-    await expect(screenOf(bench)).toContainText("Ready");
-    await type(bench, COUNTED);
-    for (const _ of ["first", "second"]) {
-      await page.reload();
-      await expect(bench.locator("[data-ready]")).toBeVisible();
-      await waitForPrompt(bench);
-    }
-    await expectRunOnce(bench);
-  });
+  test(
+    `a queued line in ${place} runs once after a reload`,
+    { tag: address === "/playground/" ? "@ci" : [] },
+    async ({ page }) => {
+      const bench = await benchAt(page, address);
+      await type(bench, "kubectl get nodes --watch");
+      await expect(screenOf(bench)).toContainText("Ready");
+      await type(bench, COUNTED);
+      for (const _ of ["first", "second"]) {
+        await page.reload();
+        await expect(bench.locator("[data-ready]")).toBeVisible();
+        await waitForPrompt(bench);
+      }
+      await expectRunOnce(bench);
+    },
+  );
 
 test("a queued line in an exam runs once after a reload", async ({ page }) => {
   const id = drawPaper({ exam: "cka", domain: "storage", seed: 1 }, { exams: curricula.exams, source: dataFiles });

@@ -20,15 +20,19 @@ function restore(page: Page): Promise<boolean> {
 }
 
 for (const id of ["probes/slow-starter", "project/open"])
-  test(`a restored ${id} has the newer files`, { tag: id === "project/open" ? [] : "@ci" }, async ({ page, context }) => {
-    const file = (await labAt(page, id)).locator(".wb-text");
-    await file.fill("# older\n");
-    const later = await context.newPage();
-    await (await labAt(later, id)).locator(".wb-text").fill("# newer\n");
-    await later.close();
-    await restore(page);
-    await expect(file).toHaveValue("# newer\n");
-  });
+  test(
+    `a restored ${id} has the newer files`,
+    { tag: id === "project/open" ? [] : "@ci" },
+    async ({ page, context }) => {
+      const file = (await labAt(page, id)).locator(".wb-text");
+      await file.fill("# older\n");
+      const later = await context.newPage();
+      await (await labAt(later, id)).locator(".wb-text").fill("# newer\n");
+      await later.close();
+      await restore(page);
+      await expect(file).toHaveValue("# newer\n");
+    },
+  );
 
 test("a restored exam has the newer commands", async ({ page, context }) => {
   const id = drawPaper({ exam: "cka", domain: "storage", seed: 1 }, { exams: curricula.exams, source: dataFiles });

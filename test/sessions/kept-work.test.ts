@@ -61,7 +61,7 @@ test("the commands that Apply takes back can be brought back, also after a secon
   }
   expect(terminal.enter(LIST)).not.toContain("mine");
   const { session, enter } = await reloaded(terminal);
-  session.restoreReplaced();
+  session.restoreReplaced(0);
   expect(enter(LIST)).toContain("configmap/mine");
 });
 
@@ -144,10 +144,10 @@ describe("at an earlier moment", () => {
     ];
     const first = await read();
     printed(() => change(session));
-    expect(frame().replaced).toEqual({ from: now, to: latest });
+    expect(frame().replaced).toEqual([{ from: now, to: latest }]);
     const second = await read();
     for (const expected of [first, second, first]) {
-      session.restoreReplaced();
+      session.restoreReplaced(0);
       expect(await read()).toEqual(expected);
     }
     expect(enter("kubectl get configmap late -o name")).toBe("configmap/late\n");
@@ -160,16 +160,35 @@ describe("at an earlier moment", () => {
     expect(second.frame().replaced).toEqual(first.frame().replaced);
     second.session.write("note", "newer\n");
     const third = await reloaded(second);
-    third.session.restoreReplaced();
+    third.session.restoreReplaced(0);
     expect(third.enter(LIST)).toBe("configmap/early\nconfigmap/kube-root-ca.crt\nconfigmap/late\n");
     expect(third.frame().files).toEqual({ note: "newer\n" });
     const fourth = await reloaded(third);
-    fourth.session.restoreReplaced();
+    fourth.session.restoreReplaced(0);
     expect(fourth.enter(LIST)).toBe("configmap/early\nconfigmap/kube-root-ca.crt\nconfigmap/other\n");
     expect(await fourth.session.moment({ isShared: true })).not.toHaveProperty("replaced");
     expect((await unpackMoment(await packMoment(await fourth.session.moment())))?.replaced).toBeUndefined();
-    fourth.session.forgetReplaced();
+    fourth.session.forgetReplaced(0);
     expect((await reloaded(fourth)).frame().replaced).toBeUndefined();
+  });
+
+  test("a second change in the past keeps the first history too, and the terminal shows the one that is brought back", async () => {
+    const first = rewound();
+    const { now } = first.frame();
+    for (const name of ["second", "third"]) {
+      first.session.seek(now);
+      first.enter(`sleep 0.2; kubectl create configmap ${name}`);
+      first.enter("kubectl create configmap again");
+    }
+    const { session, frame, printed, enter } = await reloaded(first);
+    expect(frame().replaced).toHaveLength(2);
+    expect(printed(() => session.restoreReplaced(1))).toBe(
+      "$ kubectl create configmap early\nconfigmap/early created\n$ kubectl create configmap late\nconfigmap/late created\n",
+    );
+    expect(enter(LIST)).toBe("configmap/early\nconfigmap/kube-root-ca.crt\nconfigmap/late\n");
+    session.forgetReplaced(0);
+    expect(printed(() => session.restoreReplaced(0))).toContain("configmap/second created");
+    expect(printed(() => session.restoreReplaced(0))).toContain("configmap/late created");
   });
 
   test("a damaged way back does not cost the cluster", async () => {

@@ -81,6 +81,15 @@ describe("an exam", () => {
     expect(await run(second.session, "cat log")).toBe("one\ntwo\n");
   });
 
+  test("hands the lines that waited for a command to the next terminal", async () => {
+    const first = await logIn();
+    first.session.expect(["echo queued"]);
+    const second = await first.reload();
+    expect(second.session.expected()).toEqual(["echo queued"]);
+    second.session.expect([]);
+    expect((await second.reload()).session.expected()).toEqual([]);
+  });
+
   test("saves the file of an editor that was closed just before", async () => {
     const first = await logIn();
     await run(first.session, "vi note");

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { chooseStartState } from "../../src/runtime/storage/start-state.ts";
 import { claimLab } from "../../src/runtime/storage/claim-lab.ts";
 import type { Database } from "../../src/runtime/storage/database.ts";
@@ -179,7 +179,27 @@ describe("a lab starts from", () => {
   });
 });
 
+function stubPage(): EventTarget {
+  const page = new EventTarget();
+  vi.stubGlobal("addEventListener", page.addEventListener.bind(page));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  return page;
+}
+
+test("a page that Back restores loses its claim, but a page that has just loaded does not", () => {
+  const page = stubPage();
+  const onLost = vi.fn();
+  const show = (persisted: boolean) => page.dispatchEvent(Object.assign(new Event("pageshow"), { persisted }));
+  const withdraw = claimLab(id, onLost);
+  show(false);
+  show(true);
+  withdraw();
+  show(true);
+  expect(onLost.mock.calls).toEqual([["restored"]]);
+});
+
 test("of two tabs that claim a lab at once, exactly one loses it", async () => {
+  stubPage();
   const lost: string[] = [];
   const claims = ["first", "second"].map((tab) => claimLab(id, () => lost.push(tab)));
   const other = claimLab("a/b", () => lost.push("other lab"));

@@ -127,9 +127,9 @@ paperSkipped:
   linted: jqpi7w
   text: 当前浏览器中有“{title}”的作答，但无法读取，所以跳过了这份试卷。先重新开始这份试卷，再导入一次。
 otherCopies:
-  source: rzp00f
-  linted: 9bzbjw
-  text: 导入的文件或另一个标签页在以下内容上有不同的记录，所以这些副本被另行保留。
+  source: c4yo6b
+  linted: dejjfa
+  text: 导入的文件在以下内容上有不同的记录，所以这些副本被另行保留。
 openCopy:
   source: ag4od0
   linted: vt78dj

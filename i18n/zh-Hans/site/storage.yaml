@@ -14,22 +14,18 @@ earlierResult:
   source: bu99w5
   linted: lvyoxa
   text: （旧版本）
-notJson:
-  source: fnslmy
-  linted: iv6mw3
-  text: 内容不是 JSON
-notAnObject:
-  source: busng5
-  linted: tp5ruv
-  text: 内容不是对象
-wrongSchema:
-  source: jdlo9r
-  linted: lym6yj
-  text: Schema 应为 {expected}，实际为 {found}
-noSchema:
-  source: nk2pwm
-  linted: 3yjcc6
-  text: 空
+noExport:
+  source: ckdgh7
+  linted: nvo5gj
+  text: 它不是学习记录的导出文件。请选择点击“导出”后保存的文件 kube-workbook-progress.json
+brokenExport:
+  source: li909z
+  linted: 7zby9m
+  text: 它不完整或已损坏。请重新导出学习记录
+newerExport:
+  source: x9bh4a
+  linted: ysn4uv
+  text: 它来自本书较新的版本。请重新加载本页面，然后再试一次
 damagedEntries:
   source: lwujgk
   linted: x5k18y

@@ -312,13 +312,25 @@ toNow:
   linted: h61lbl
   text: 回到当前
 lookingBack:
-  source: uvp8nu
-  linted: 36qw0q
-  text: 你正在查看 {time} 时的集群。如果在这里修改集群，之后的事件都会被丢弃。
+  source: mad7na
+  linted: 2mfz5p
+  text: 你正在查看 {time} 时的集群。如果在这里修改集群，之后的历史会另行保留。
 replaced:
   source: onqz1k
   linted: t2avx3
   text: 从 {from} 到 {to} 的历史已被替换。
+replacedAt:
+  source: i4n1d7
+  linted: a56kn2
+  text: '{time} 时的修改已被替换。'
+replacedSeveral:
+  source: qz8hwi
+  linted: bldq5b
+  text: 有 {count} 段历史已被替换：
+span:
+  source: z7qfv2
+  linted: 7hmmik
+  text: '{from} 到 {to}'
 restoreReplaced:
   source: cd5k46
   linted: ysszcy

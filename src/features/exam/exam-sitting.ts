@@ -64,8 +64,14 @@ export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: type
   });
   const stopSavingEdits = drafts.subscribe(saver.save);
   const timers = [setInterval(saver.save, TICK_MILLIS), setInterval(() => void saver.saveWork(), WORK_EVERY_MILLIS)];
+  let queued = stored.queued ?? [];
+  const expect = (lines: readonly string[]): void => {
+    if (isStopped || JSON.stringify(lines) === JSON.stringify(queued)) return;
+    queued = lines;
+    changeUnfinished(sheet.id, (attempt) => ({ ...attempt, queued }));
+  };
   return {
-    session: { ...session, command: saver.enter },
+    session: { ...session, command: saver.enter, expect, expected: () => queued },
     transcript,
     drafts,
     hasDraft: () => (last === undefined ? stored.draft !== null : drafts.current() !== undefined),

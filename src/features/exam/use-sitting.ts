@@ -20,9 +20,10 @@ export function useSitting(
     // The sitting is an external system that this effect starts.
     // oxlint-disable-next-line react/set-state-in-effect
     setSitting(started);
-    const releaseClaim = claimLab(sheet.id, () => {
+    const releaseClaim = claimLab(sheet.id, (cause) => {
       started.stop();
-      setSitting("elsewhere");
+      setSitting(cause === "elsewhere" ? cause : undefined);
+      if (cause === "restored") setStartCount(startCount + 1);
     });
     addEventListener("pagehide", started.save);
     return () => {

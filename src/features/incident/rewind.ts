@@ -9,7 +9,6 @@ export function rewindBefore(session: Session, index: number, note: string): voi
   // The timeline leaves out each pause, also one that was interrupted.
   const line = typed.flatMap((text, at) => (/^(?:timeout [\d.]+s? )?sleep [\d.]+$/.test(text) ? [] : [at]))[index];
   if (line === undefined) return;
-  session.rewind(line, note);
-  // The learner has agreed to discard them.
-  session.forgetReplaced();
+  session.expect([]);
+  session.discardFrom(line, note);
 }

@@ -9,7 +9,7 @@ import {
 import { type EditorDraft, isDraft } from "../../runtime/protocol/draft.ts";
 import type { TaskWork } from "../../runtime/protocol/exam.ts";
 import { isMoment, type LabMoment } from "../../runtime/protocol/moment.ts";
-import { isRecord } from "../../runtime/protocol/record.ts";
+import { isLines, isRecord } from "../../runtime/protocol/record.ts";
 import { upgradeExam } from "../upgrade/attempts.ts";
 
 /** Its id is the paper's. Tasks are numbered from 1. */
@@ -26,6 +26,8 @@ export interface ExamAttempt extends StoredAttempt {
   readonly draft: EditorDraft | null;
   /** What was entered after the tasks and the draft were stored. */
   readonly pending: readonly PendingCommand[];
+  /** The lines that wait in the terminal for a running command. */
+  readonly queued?: readonly string[];
   readonly isFinished: boolean;
   /** The score, once it is known. */
   readonly percent: number | null;
@@ -113,7 +115,7 @@ export function withWork(attempt: ExamAttempt, work: readonly (TaskWork | null)[
 /** Keeps only what a grade needs. */
 export function finishAttempt(attempt: ExamAttempt): ExamAttempt {
   const tasks = attempt.tasks.map((task) => ({ ...task, moment: null }));
-  return { ...attempt, tasks, isFinished: true, login: null, draft: null, pending: [], transcript: "" };
+  return { ...attempt, tasks, isFinished: true, login: null, draft: null, pending: [], queued: [], transcript: "" };
 }
 
 function withShownTask(attempt: ExamAttempt, edit: (task: AttemptedTask) => AttemptedTask): ExamAttempt {
@@ -123,7 +125,7 @@ function withShownTask(attempt: ExamAttempt, edit: (task: AttemptedTask) => Atte
 function isValid(value: Readonly<Record<string, unknown>>): boolean {
   const { title, limitMillis, shown, login, tasks, transcript, draft, pending, isFinished, percent } = value;
   if (!Array.isArray(tasks) || !tasks.every(isTask) || typeof isFinished !== "boolean") return false;
-  if (!Array.isArray(pending) || !pending.every(isPendingCommand)) return false;
+  if (!Array.isArray(pending) || !pending.every(isPendingCommand) || !isLines(value["queued"] ?? [])) return false;
   return (
     (draft === null || isDraft(draft)) &&
     [title, transcript].every((text) => typeof text === "string") &&

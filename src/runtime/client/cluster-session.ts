@@ -31,18 +31,23 @@ export function clusterSession({ state, subscribe, listen }: Store, { send, ask 
     settle: (checks) => send({ kind: "settle", checks }),
     undo: (request) => send({ kind: "undo", request }),
     rewind: (line, note) => send({ kind: "rewind", line, note, isForApply: true }),
+    discardFrom: (line, note) => send({ kind: "rewind", line, note }),
     write: (path, text) => send({ kind: "write", path, text }),
     addFiles: (files, { isSaved }) => send({ kind: "add-files", files, isSaved }),
     setPace: (pace) => send({ kind: "pace", pace }),
     skip: (how) => send({ kind: "skip", how }),
     seek: (at) => send({ kind: "seek", at }),
-    restoreReplaced: () => send({ kind: "restore-replaced" }),
-    forgetReplaced: () => send({ kind: "forget-replaced" }),
+    restoreReplaced: (index) => send({ kind: "restore-replaced", index }),
+    forgetReplaced: (index) => send({ kind: "forget-replaced", index }),
     catchUp: (at) => send({ kind: "catch-up", at }),
     act: (fault) => send({ kind: "act", fault }),
     demonstrate: (how) => send({ kind: "demonstrate", how }),
-    reset: () => send({ kind: "reset" }),
+    reset: () => {
+      expected = [];
+      send({ kind: "reset" });
+    },
     expect: (lines) => (expected = lines),
+    expected: () => expected,
     typed: async () => {
       // Read before the request, because a buffered line that is sent before the response would be in neither list.
       const ahead = expected;

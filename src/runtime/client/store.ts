@@ -58,16 +58,17 @@ function reduce(state: SessionState, message: ClusterEvent): SessionState {
   return { status: "ready", error: undefined, frame, log: logAfter(state.log, logKept, logAdded.map(logLineOf)) };
 }
 
-/** Reuses the previous frame's files and commands if they are equal, so that React does not render them again. */
+/** Reuses the previous frame's files, commands and replaced histories if they are equal, so that React does not render them again. */
 function reuseUnchanged(before: SessionFrame | undefined, frame: SessionFrame): SessionFrame {
   if (before === undefined) return frame;
-  const isSame = (a: object, b: object): boolean => JSON.stringify(a) === JSON.stringify(b);
+  const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
   return {
     ...frame,
     files: isSame(before.files, frame.files) ? before.files : frame.files,
     unsavedFiles: frame.unsavedFiles ?? before.unsavedFiles,
     typed: isSame(before.typed, frame.typed) ? before.typed : frame.typed,
     commands: isSame(before.commands, frame.commands) ? before.commands : frame.commands,
+    replaced: isSame(before.replaced, frame.replaced) ? before.replaced : frame.replaced,
   };
 }
 

@@ -21,6 +21,8 @@ export interface Console {
   readonly offer: (line: string, selected?: Span) => void;
   /** Presses keys, such as those that were typed before the terminal had loaded. */
   readonly press: (keys: string) => void;
+  /** Whether a command has been begun, and not entered yet. */
+  readonly isTyping: () => boolean;
   readonly close: () => void;
 }
 
@@ -42,10 +44,10 @@ export interface Sideways {
 }
 
 /** The part of a session that a terminal talks to. */
-export interface ConsoleSession extends Pick<
-  Session,
-  "subscribe" | "listen" | "command" | "interrupt" | "expect" | "complete"
-> {
+export interface ConsoleSession
+  extends
+    Pick<Session, "subscribe" | "listen" | "command" | "interrupt" | "expect" | "complete">,
+    Partial<Pick<Session, "expected">> {
   state(): { readonly frame: Pick<SessionFrame, "ended" | "isBusy" | "prompt"> | undefined };
 }
 
@@ -121,7 +123,7 @@ export function createConsole(screen: Screen, options: ConsoleOptions): Console 
     pendingLines: "",
     sent,
     isCompleting: false,
-    typeAhead: "",
+    typeAhead: (session.expected?.() ?? []).map((entered) => `${entered}\n`.replaceAll("\n", "\r")).join(""),
     isMidLine: false,
   };
   show(state, transcript.text);
@@ -139,11 +141,12 @@ export function createConsole(screen: Screen, options: ConsoleOptions): Console 
     () => resizes?.dispose(),
   ];
   if (isBusy(state)) onBusy(true);
-  else draw(state);
+  else showPrompt(state);
   return {
     type: (line) => press(`${CLEAR_LINE}${line}\r`),
     offer: (line, selected) => press(CLEAR_LINE + line + offerKey(line, selected)),
     press,
+    isTyping: () => state.line.text + state.pendingLines !== "" || /[^\r\n]$/.test(state.typeAhead),
     close: () => {
       for (const stop of disposers) stop();
     },
@@ -369,8 +372,7 @@ async function complete(
     state.screen.write(`\r\n${options.join("  ")}\r\n`);
     state.shown = null;
   }
-  draw(state);
-  flushTypeAhead(state);
+  showPrompt(state);
 }
 
 /** Once the last command has ended, shows the prompt again and handles the buffered keys. */
@@ -379,11 +381,12 @@ function resumePrompt(state: ConsoleState): void {
   state.onBusy(false);
   // The prompt takes a line of its own: else it would be drawn over what was printed last.
   if (state.isMidLine) print(state, "\n");
-  draw(state);
-  flushTypeAhead(state);
+  showPrompt(state);
 }
 
-function flushTypeAhead(state: ConsoleState): void {
+/** Draws the prompt, and handles the keys that have waited for it. */
+function showPrompt(state: ConsoleState): void {
+  draw(state);
   const { typeAhead } = state;
   setTypeAhead(state, "");
   if (typeAhead !== "") handleKeys(state, typeAhead);

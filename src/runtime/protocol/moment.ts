@@ -28,8 +28,14 @@ export interface LabMoment extends Pick<Recording, "engineVersion" | "inputs" | 
   readonly digest?: string;
   /** In a shared moment: the answers to the lab's questions, if there are any. */
   readonly answers?: Answers;
-  /** Never in a shared moment: the history that this one has replaced after the time `from`, which is the way back. */
-  readonly replaced?: { readonly from: number; readonly moment: LabMoment } | undefined;
+  /** Never in a shared moment: the histories that were replaced, latest first, which are the ways back. */
+  readonly replaced?: readonly ReplacedMoment[] | undefined;
+}
+
+/** A whole history, and the time after which another one has replaced it. */
+export interface ReplacedMoment {
+  readonly from: number;
+  readonly moment: LabMoment;
 }
 
 export const MOMENT_SCHEMA = "workbook.moment/v1";
@@ -63,8 +69,12 @@ export function parseMoment(value: unknown): LabMoment | undefined {
   if (!isRecord(value)) return undefined;
   const { replaced, ...moment } = upgradeMoment(value);
   if (!isMoment(moment)) return undefined;
-  const { from, moment: other } = isRecord(replaced) ? replaced : {};
-  return typeof from === "number" && isMoment(other) ? { ...moment, replaced: { from, moment: other } } : moment;
+  const readable = Array.isArray(replaced) ? replaced.filter(isReplacedMoment) : [];
+  return readable.length > 0 ? { ...moment, replaced: readable } : moment;
+}
+
+function isReplacedMoment(value: unknown): value is ReplacedMoment {
+  return isRecord(value) && typeof value["from"] === "number" && isMoment(value["moment"]);
 }
 
 export function isMoment(value: unknown): value is LabMoment {

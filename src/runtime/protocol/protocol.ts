@@ -98,8 +98,8 @@ export type ClusterInput =
   | { readonly kind: "pace"; readonly pace: Pace }
   | { readonly kind: "skip"; readonly how: Skip }
   | { readonly kind: "act"; readonly fault: Fault }
-  | { readonly kind: "restore-replaced" }
-  | { readonly kind: "forget-replaced" }
+  | { readonly kind: "restore-replaced"; readonly index: number }
+  | { readonly kind: "forget-replaced"; readonly index: number }
   | { readonly kind: "seek"; readonly at: number }
   | { readonly kind: "catch-up"; readonly at: number }
   | { readonly kind: "demonstrate"; readonly how: DemonstrationCommand }

@@ -26,12 +26,16 @@ export interface Session {
   settle(checks: readonly string[]): void;
   /** Returns to just before this line of the frame's `typed`, to apply the files again, and prints the note. */
   rewind(line: number, note: string): void;
+  /** The same, after the learner has agreed to lose that line and all later ones. It leaves no way back. */
+  discardFrom(line: number, note: string): void;
   /** Takes back one command with all that it wrote, and repeats the later work. */
   undo(request: UndoRequest): void;
   /** What the learner's commands have printed. */
   seen(): Promise<readonly Sighting[]>;
   /** Declares the lines that were typed ahead during a command, and will be sent when it ends. */
   expect(lines: readonly string[]): void;
+  /** Those lines, or the ones that an earlier visit has left. A terminal that opens enters them. */
+  expected(): readonly string[];
   /** Every command that was entered up to now, as `commands.sh` has them, whether it has run, runs, or waits for its turn. */
   typed(): Promise<readonly string[]>;
   complete(text: string, cursor: number): Promise<Completion>;
@@ -46,9 +50,9 @@ export interface Session {
   skip(how: Skip): void;
   /** Shows an earlier moment. Later history is kept until the learner changes the cluster there. */
   seek(at: number): void;
-  /** Swaps the history for the one that the frame calls `replaced`. */
-  restoreReplaced(): void;
-  forgetReplaced(): void;
+  /** Swaps the history for one of the frame's `replaced`. */
+  restoreReplaced(index: number): void;
+  forgetReplaced(index: number): void;
   /** Moves forward to this time, unless the moment shown is already later. */
   catchUp(at: number): void;
   /** Plays one of the lab's demonstrations. It replaces the cluster, so it needs a session of its own. */
@@ -121,8 +125,8 @@ export interface SessionFrame {
   readonly now: number;
   /** The latest time simulated so far. It exceeds `now` after a rewind. */
   readonly latest: number;
-  /** The part of an earlier history that a change in the past has replaced. */
-  readonly replaced?: Readonly<Record<"from" | "to", number>> | undefined;
+  /** The parts of earlier histories that changes in the past have replaced, latest first. Undefined if there are none. */
+  readonly replaced?: readonly Readonly<Record<"from" | "to", number>>[] | undefined;
   readonly pace: Pace;
   /** Why the clock runs faster than its pace, if it does. */
   readonly fastForward?: "command" | "settling" | undefined;

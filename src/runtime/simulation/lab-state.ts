@@ -1,6 +1,6 @@
 import type { Manuals, World } from "@workbook/engine";
 import type { Lab, Playing, RunSummary } from "@workbook/labs";
-import type { LabMoment } from "../protocol/moment.ts";
+import type { ReplacedMoment } from "../protocol/moment.ts";
 import type { OpenEditor, Pace, ReplayDrawing } from "../protocol/session.ts";
 import type { Sighting } from "../protocol/lab-picture.ts";
 import type { Story } from "../protocol/story.ts";
@@ -26,9 +26,8 @@ interface SideTerminal {
   readonly output: string;
 }
 
-/** A whole history, and the time after which another one has replaced it. */
-export interface ReplacedHistory extends NonNullable<LabMoment["replaced"]> {
-  /** Absent after a reload, which leaves only the moment to replay. */
+export interface ReplacedHistory extends ReplacedMoment {
+  /** Only the latest has them, until a reload. The others are replayed from their moments. */
   readonly worlds?: Readonly<Pick<LabState, "head" | "timeline" | "typed" | "story">>;
 }
 
@@ -49,7 +48,8 @@ export interface LabState {
   past: number | undefined;
   /** The copy of the lab in which commands run at that time (`visit.ts`), and how many commands it began with. */
   visit?: { readonly lab: LabState; readonly firstCommand: number } | undefined;
-  replaced?: ReplacedHistory | undefined;
+  /** Latest first. */
+  replaced: readonly ReplacedHistory[];
   pace: Pace;
   /** Whether the pace has been set. Until then, a command starts the clock. */
   isPaceSet: boolean;
@@ -111,6 +111,7 @@ export function createLabState(lab: Lab, setUp: number, world: World): LabState 
     head: world,
     timeline: timelineFrom(world),
     past: undefined,
+    replaced: [],
     pace: 0,
     isPaceSet: false,
     running: undefined,

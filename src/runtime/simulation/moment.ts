@@ -37,7 +37,7 @@ export function momentOf(state: LabState, { isShared = false, isComplete = false
     typed,
     ...(story === undefined ? {} : { story: saveStory(story) }),
     ...(isShared ? { digest: replayDigest(state) } : {}),
-    ...(isShared || replaced === undefined ? {} : { replaced: { from: replaced.from, moment: replaced.moment } }),
+    ...(isShared || replaced.length === 0 ? {} : { replaced: replaced.map(({ from, moment }) => ({ from, moment })) }),
   };
 }
 

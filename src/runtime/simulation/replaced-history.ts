@@ -1,20 +1,21 @@
-// A change at an earlier moment replaces the later history. The lab keeps that history aside, so that there is a way back.
+// A change at an earlier moment replaces the later history. The lab keeps each such history aside, so that there is a way back.
 import { record } from "@workbook/engine";
+import { CLEAR_SCREEN } from "../console/draw.ts";
 import { createLabState, type LabState, lastTraceId, type ReplacedHistory } from "./lab-state.ts";
-import { momentOf, restoreFromMoment } from "./moment.ts";
+import { momentOf, restoreFromMoment, transcriptOf } from "./moment.ts";
 import { continueFrom, rewind } from "./run.ts";
 import { summarizeCommands } from "./summarize-commands.ts";
 
 /** What to keep when the history after the moment shown is replaced. One in which only time has passed is not worth it. */
-export function historyToKeep(state: LabState): ReplacedHistory | undefined {
+export function historiesToKeep(state: LabState): readonly ReplacedHistory[] {
   const { past, head, replaced } = state;
   const hasLaterWork = past !== undefined && record(head).inputs.some(({ kind, at }) => kind !== "file" && at > past);
-  return hasLaterWork ? setAside(state, past) : replaced;
+  return hasLaterWork ? withPresent(state, past) : replaced;
 }
 
 /**
- * Rewinds so that the files can be applied again. A history that has only applied them does not take the place of another
- * way back, and gets none in a level, where each move applies them.
+ * Rewinds so that the files can be applied again. A history that has only applied them is kept only if there is no other
+ * way back, and never in a level, where each move applies them.
  */
 export function rewindForApply(state: LabState, line: number, note: string): void {
   const before = { ...state };
@@ -22,31 +23,39 @@ export function rewindForApply(state: LabState, line: number, note: string): voi
     ({ index, effect, appliesFiles }) => index >= line && effect === "changed" && !appliesFiles,
   );
   rewind(state, line, note);
-  const isKept = hasOwnChange || (state.replaced === undefined && state.lab.level === undefined);
-  if (isKept && state.typed !== before.typed) state.replaced = setAside(before, state.head.simulation.now);
+  const isKept = hasOwnChange || (state.replaced.length === 0 && state.lab.level === undefined);
+  if (isKept && state.typed !== before.typed) state.replaced = withPresent(before, state.head.simulation.now);
 }
 
-function setAside(state: LabState, from: number): ReplacedHistory {
-  const { head, timeline, typed, story } = state;
-  return { from, moment: momentOf({ ...state, replaced: undefined }), worlds: { head, timeline, typed, story } };
+/** The replaced histories, after the present one has joined them. */
+function withPresent(state: LabState, from: number): readonly ReplacedHistory[] {
+  const { head, timeline, typed, story, replaced } = state;
+  const present = { from, moment: momentOf({ ...state, replaced: [] }), worlds: { head, timeline, typed, story } };
+  return [present, ...replaced.map(({ worlds: _tooLargeToKeep, ...history }) => history)];
 }
 
-/** Swaps the present history for the replaced one. */
-export function restoreReplaced(state: LabState): void {
+/** Swaps the present history for a replaced one, also in the terminal. */
+export function restoreReplaced(state: LabState, index: number): void {
   const { replaced, lab, setUp, start } = state;
-  if (replaced === undefined) return;
+  const chosen = replaced[index];
+  if (chosen === undefined) return;
   const { head, timeline, typed, story } =
-    replaced.worlds ?? restoreFromMoment(createLabState(lab, setUp, start), replaced.moment);
-  Object.assign(state, { timeline, typed, story, replaced: setAside(state, replaced.from) });
+    chosen.worlds ?? restoreFromMoment(createLabState(lab, setUp, start), chosen.moment);
+  // The two share only what came before each replacement between them.
+  const from = Math.min(...replaced.slice(0, index + 1).map((history) => history.from));
+  const others = withPresent({ ...state, replaced: replaced.toSpliced(index, 1) }, from);
+  Object.assign(state, { timeline, typed, story, replaced: others });
   continueFrom(state, head);
+  state.output = CLEAR_SCREEN + transcriptOf(state);
+  state.isMidLine = false;
   // The two logs have the same ids for different lines, so the page gets the whole log again.
   state.logKept = state.lastSentLogId = lastTraceId(state.start);
   // The next frame then carries the history to store.
   state.publishedEnds = -1;
 }
 
-/** Gives up the way back, also in what is stored. */
-export function forgetReplaced(state: LabState): void {
-  state.replaced = undefined;
+/** Gives up one way back, also in what is stored. */
+export function forgetReplaced(state: LabState, index: number): void {
+  state.replaced = state.replaced.toSpliced(index, 1);
   state.publishedEnds = -1;
 }

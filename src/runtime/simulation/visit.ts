@@ -4,7 +4,7 @@ import { accessesOf } from "@workbook/engine";
 import { homeFilesOf } from "../console/files.ts";
 import type { CommandSummary } from "../protocol/command-summary.ts";
 import type { LabState } from "./lab-state.ts";
-import { historyToKeep } from "./replaced-history.ts";
+import { historiesToKeep } from "./replaced-history.ts";
 import { dropCommands, fork, interruptCommand, interruptSideTerminal, write } from "./run.ts";
 import { summarizeCommands } from "./summarize-commands.ts";
 
@@ -24,7 +24,7 @@ export function atTerminals(state: LabState, act: (state: LabState) => void): vo
   if (summarizeCommands(lab).slice(firstCommand).some(isChange)) {
     // Frames were published for the lab in the meantime, and not for its copy.
     const { publishedEnds, publishedUnsavedFiles } = state;
-    Object.assign(state, lab, { publishedEnds, publishedUnsavedFiles, replaced: historyToKeep(state) });
+    Object.assign(state, lab, { publishedEnds, publishedUnsavedFiles, replaced: historiesToKeep(state) });
     return;
   }
   Object.assign(state, terminalsOf(lab), { isChanged: true });

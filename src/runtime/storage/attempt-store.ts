@@ -1,5 +1,6 @@
 import { requestPersistence } from "./persistence.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
+import { onPageRestored } from "./page-restore.ts";
 import { deletionMark } from "./progress-store.ts";
 import { isRecord } from "../protocol/record.ts";
 import { storeMakingRoom } from "./storage-room.ts";
@@ -122,7 +123,9 @@ export function createAttemptStore<Attempt extends StoredAttempt>(
     subscribe: (listener) => {
       listeners.add(listener);
       addEventListener("storage", listener);
+      const stopListening = onPageRestored(listener);
       return () => {
+        stopListening();
         listeners.delete(listener);
         removeEventListener("storage", listener);
       };

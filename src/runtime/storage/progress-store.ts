@@ -1,4 +1,5 @@
 import { requestPersistence } from "./persistence.ts";
+import { onPageRestored } from "./page-restore.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { isSameWork, mergeProgress, noProgress, type Progress } from "./progress.ts";
 import { readProgress } from "./read-progress.ts";
@@ -15,7 +16,7 @@ export interface ProgressStore {
   damaged(): string | undefined;
   dropDamaged(): void;
   /** Takes over what another tab has stored or deleted. */
-  reread(): void;
+  readonly reread: () => void;
   /** Adds the work in another record's text. Returns false unless all of it is stored, if only as damaged. */
   merge(text: string): boolean;
 }
@@ -47,6 +48,7 @@ function openInBrowser(): ProgressStore {
   addEventListener("storage", ({ key }) => {
     if ([PROGRESS_KEY, DELETION_KEY, null].includes(key)) opened.reread();
   });
+  onPageRestored(opened.reread);
   return opened;
 }
 

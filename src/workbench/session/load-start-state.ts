@@ -1,6 +1,7 @@
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import type { LabStartState } from "../../runtime/storage/start-state.ts";
-import { commandsIn, findStartState } from "./find-start-state.ts";
+import { findStartState } from "./find-start-state.ts";
+import { savedCommandsOf } from "./saved-commands.ts";
 import { browserWorkStore, guestWorkStore, type WorkStore } from "./work-store.ts";
 
 /** What a session starts from, and where its work goes. */
@@ -16,11 +17,8 @@ export async function loadStartState(card: BenchCard, link: string | undefined):
   };
 }
 
-export function savedCommands({ progress }: WorkStore, card: BenchCard): readonly string[] | undefined {
-  return commandsIn(progress.state().progress, card);
-}
-
 /** Whether starting over would discard commands that are the learner's answer. */
 export function hasSavedCommands(store: WorkStore, card: BenchCard): boolean {
-  return (savedCommands(store, card)?.length ?? 0) > 0;
+  const { run, queued } = savedCommandsOf(card, store);
+  return card.takesCommands && (run()?.length ?? 0) + queued().length > 0;
 }

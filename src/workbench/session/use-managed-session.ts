@@ -8,6 +8,7 @@ import { hasWritten } from "../../runtime/protocol/command-summary.ts";
 import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
 import { type Autosave, startAutosave } from "../../runtime/storage/autosave.ts";
+import type { ClaimLoss } from "../../runtime/storage/claim-lab.ts";
 import type { SavedMoment } from "../../runtime/storage/moment-store.ts";
 import type { LabMoment } from "../../runtime/protocol/moment.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
@@ -17,7 +18,9 @@ import type { Session } from "../../runtime/protocol/session.ts";
 import { noticesText } from "../../text/notices.ts";
 import { cardForStart, isOutdated } from "./outdated-cluster.ts";
 import { isStageBench } from "../files/lab-files.ts";
-import { hasSavedCommands, loadStartState, savedCommands, type SessionStart } from "./load-start-state.ts";
+import { hasSavedCommands, loadStartState, type SessionStart } from "./load-start-state.ts";
+import { keepEntered } from "./keep-entered.ts";
+import { savedCommandsOf } from "./saved-commands.ts";
 import { savedWorkIn } from "./use-saved-work.ts";
 import { browserWorkStore, type WorkStore } from "./work-store.ts";
 import { filesAt } from "../files/stage-files.ts";
@@ -87,35 +90,45 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
     const files = isStageBench(card)
       ? filesAt(card, store.readProject(card).current)
       : savedWorkIn(progress, card)?.files;
-    const session = startRemote({
+    const remote = startRemote({
       lab: card.id,
       files: files ?? {},
       isLevel,
       precomputed: card.precomputed,
       ...restored,
     });
+    const savedCommands = savedCommandsOf(card, store);
+    const { session, sent } = keepEntered(remote, savedCommands);
     const drafts = trackDraft(session, draft);
     recordFirstOutput(session, transcript);
     sessionCount.current += 1;
     setRunning({ session, sessionKey: sessionCount.current, transcript, drafts, card: sessionCard, from });
     setClusterUnsaved(false);
     const keep = (saved: SavedMoment): void => {
-      saveCommands(store, card, saved.commands);
+      savedCommands.save({ run: saved.commands });
       void store.moments
         .keep({ ...saved, moment: withVersion(saved.moment, sessionCard) })
         .then((isSaved) => setClusterUnsaved(!isSaved));
     };
-    const autosaveOptions = { session, moment: () => session.moment(), transcript, drafts, store: keep };
+    const autosaveOptions = { session, moment: () => session.moment(), transcript, drafts, sent, store: keep };
     autosave.current = startAutosave({
       ...autosaveOptions,
       holdsFiles: isFreeCluster(card.id) || isOutdated(sessionCard),
     });
     // The stages of a project share their files, so only one tab works on any of them.
     const claimed = [...new Set([card.id, card.stage?.project ?? card.id])];
-    const releases = claimed.map((id) => store.claimLab(id, () => setNextStart("elsewhere")));
-    return () => {
+    const releases = claimed.map((id) => store.claimLab(id, onClaimLost));
+    function stopWriting(): void {
       for (const release of releases) release();
       autosave.current?.stop();
+    }
+    function onClaimLost(cause: ClaimLoss): void {
+      stopWriting();
+      setNextStart(cause === "elsewhere" ? cause : undefined);
+      if (cause === "restored") void loadStartState(card, undefined).then(setNextStart);
+    }
+    return () => {
+      stopWriting();
       session.close();
       setRunning(notRunning);
     };
@@ -131,7 +144,7 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
     store.moments.forget(card.id);
     store.storeLastFailure(undefined);
     store.storeBookmark(card, undefined);
-    saveCommands(store, card, []);
+    savedCommandsOf(card, store).save({ run: [], queued: [] });
   };
   const openSavedWork = (): void => {
     // Removing the link from the address opens the saved work, also after a reload.
@@ -150,6 +163,7 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
       // The running cluster would store its own commands again.
       autosave.current?.stop();
       store.moments.forget(card.id);
+      store.queueOf(card.id).write([]);
       saveLab(store.progress, card, card.takesCommands ? { ...work, commands } : work);
       setNextStart({ ...startFromCommands(commands), isFromLink: startState.isFromLink, store });
     },
@@ -184,11 +198,6 @@ function recordFirstOutput(session: Session, transcript: Transcript): void {
     session.listen((output) => (transcript.text += output)),
     session.subscribe(() => disposers.forEach((stop) => stop())),
   ];
-}
-
-function saveCommands(store: WorkStore, card: BenchCard, commands: readonly string[]): void {
-  if (card.takesCommands && JSON.stringify(savedCommands(store, card) ?? []) !== JSON.stringify(commands))
-    saveLab(store.progress, card, { commands });
 }
 
 export async function momentIn(

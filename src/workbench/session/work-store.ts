@@ -4,6 +4,7 @@ import type { BenchCard } from "../../runtime/protocol/card.ts";
 import type { LabMoment } from "../../runtime/protocol/moment.ts";
 import { NO_BOOKMARK, readBookmark, storeBookmark } from "../../runtime/storage/bookmark.ts";
 import { claimLab } from "../../runtime/storage/claim-lab.ts";
+import { storedQueue } from "../../runtime/storage/command-queue.ts";
 import { readLastFailure, storeLastFailure } from "../../runtime/storage/last-failure.ts";
 import { type MomentStore, momentStore } from "../../runtime/storage/moment-store.ts";
 import { type ProgressState, type ProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
@@ -16,6 +17,7 @@ import { type LabStore, saveLab } from "./save-lab.ts";
 export interface WorkStore {
   readonly progress: LabStore & Pick<ProgressStore, "subscribe">;
   readonly moments: Pick<MomentStore, "keep" | "forget">;
+  readonly queueOf: typeof storedQueue;
   readonly readProject: typeof readProject;
   readonly writeProject: typeof writeProject;
   readonly readLastFailure: typeof readLastFailure;
@@ -30,6 +32,7 @@ export function browserWorkStore(): WorkStore {
   return {
     progress: progressStore(),
     moments: momentStore(),
+    queueOf: storedQueue,
     readProject,
     writeProject,
     readLastFailure,
@@ -45,9 +48,11 @@ export function guestWorkStore(card: BenchCard, { answers }: LabMoment): WorkSto
   const progress = createMemoryStore();
   if (answers !== undefined) saveLab(progress, card, { answers });
   let project: Project | undefined;
+  let queued: readonly string[] = [];
   return {
     progress,
     moments: { keep: () => Promise.resolve(true), forget: doNothing },
+    queueOf: () => ({ read: () => queued, write: (lines) => void (queued = lines) }),
     readProject: (stage) => project ?? newProject(stage.stage.project, startOf(stage)),
     writeProject: (_stage, next) => {
       project = next;

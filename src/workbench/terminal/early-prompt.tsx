@@ -3,12 +3,14 @@ import {
   type KeyboardEvent,
   type ReactNode,
   useEffect,
+  useEffectEvent,
   useLayoutEffect,
   useRef,
   useState,
 } from "react";
 import { offerKey, replacesOffer } from "../../runtime/console/offer.ts";
 import { PASTE_MAX } from "../../runtime/console/paste-limit.ts";
+import type { CommandQueue } from "../../runtime/storage/command-queue.ts";
 import { labText } from "../../text/lab.ts";
 import { isComposing } from "../../ui/input-method.ts";
 
@@ -17,18 +19,18 @@ interface EarlyInput {
   readonly hasFocus: boolean;
 }
 
-/** The text of each prompt, whose last line has not been entered yet. It outlasts a prompt that is closed or moved. */
-const queues = new Map<string, string>();
+/** What each prompt has that is in no stored queue. Its last line has not been entered. It outlasts a prompt that is closed or moved. */
+const texts = new Map<string, string>();
 
 /** Whether the early prompt of a lab or chapter has any text for its terminal. */
 export function hasEarlyKeys(id: string): boolean {
-  return Boolean(queues.get(id));
+  return Boolean(texts.get(id));
 }
 
 /** What has been typed into the early prompt of a lab or chapter, as keys for its terminal. */
 export function takeEarlyKeys(id: string): EarlyInput {
-  const keys = queues.get(id)?.replaceAll("\n", "\r") ?? "";
-  queues.delete(id);
+  const keys = texts.get(id)?.replaceAll("\n", "\r") ?? "";
+  texts.delete(id);
   const field = document.querySelector<HTMLTextAreaElement>(`[data-prompt="${id}"]`);
   const behindCaret = Array.from(field?.value.slice(field.selectionEnd) ?? "");
   const offer = field !== null && hasOffer(field) && keys === field.value ? offerKey(keys) : "";
@@ -47,6 +49,8 @@ function makeRoom(area: HTMLTextAreaElement, input: string): void {
 
 interface Props {
   readonly id: string;
+  /** Stores the lines that are entered. A guest has none, because a link must not change the learner's own work. */
+  readonly queue: CommandQueue | undefined;
   readonly takesFocus?: boolean;
   /** Whether it suggests a first command. */
   readonly suggests?: boolean;
@@ -58,14 +62,25 @@ interface Props {
  * A prompt that needs no engine. It queues what is entered until the terminal replaces it. A text area keeps the line breaks of a paste, and those that
  * are typed before the page's script has loaded.
  */
-export function EarlyPrompt({ id, takesFocus = false, suggests = true, firstLine = "" }: Props): ReactNode {
+export function EarlyPrompt({ id, queue, takesFocus = false, suggests = true, firstLine = "" }: Props): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   const [lines, setLines] = useState<readonly string[]>([]);
   const [isRefused, setRefused] = useState(false);
-  useLayoutEffect(() => {
-    const area = field.current;
-    if (area !== null) setLines(queue(id, queues.get(id) ?? (area.value || firstLine), area));
-  }, [id, firstLine]);
+  /** Takes the prompt's whole text, and leaves only its last line in the field. */
+  const take = (text: string, area: HTMLTextAreaElement): void => {
+    const entered = text.split("\n");
+    const last = entered.pop() ?? "";
+    if (entered.length > 0) queue?.write([...queue.read(), ...entered]);
+    texts.set(id, queue === undefined ? text : last);
+    // Setting the value would end a composition.
+    if (area.value !== last) area.value = last;
+    setLines(queue?.read() ?? entered);
+  };
+  const begin = useEffectEvent((area: HTMLTextAreaElement) => {
+    const hasEntered = (queue?.read().length ?? 0) > 0;
+    take(texts.get(id) ?? (area.value || (hasEntered ? "" : firstLine)), area);
+  });
+  useLayoutEffect(() => (field.current === null ? undefined : begin(field.current)), [id, firstLine]);
   // Not a layout effect, because it must follow the one in which Docusaurus moves the focus to the top of the page.
   useEffect(() => {
     if (takesFocus && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
@@ -76,8 +91,8 @@ export function EarlyPrompt({ id, takesFocus = false, suggests = true, firstLine
   }, [lines.length]);
   const add = (area: HTMLTextAreaElement, end = ""): void => {
     setRefused(false);
-    const before = queues.get(id) ?? "";
-    setLines(queue(id, before.slice(0, before.lastIndexOf("\n") + 1) + area.value + end, area));
+    const before = texts.get(id) ?? "";
+    take(before.slice(0, before.lastIndexOf("\n") + 1) + area.value + end, area);
   };
   const press = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const { key, shiftKey, currentTarget, nativeEvent } = event;
@@ -120,14 +135,4 @@ export function EarlyPrompt({ id, takesFocus = false, suggests = true, firstLine
       </span>
     </label>
   );
-}
-
-/** Stores a prompt's text, and leaves only its last line in the field. Returns the lines before that. */
-function queue(id: string, text: string, area: HTMLTextAreaElement): readonly string[] {
-  queues.set(id, text);
-  const lines = text.split("\n");
-  const last = lines.pop() ?? "";
-  // Setting the value would end a composition.
-  if (area.value !== last) area.value = last;
-  return lines;
 }

@@ -7,7 +7,7 @@ import { followChapter } from "../../runtime/simulation/follow-chapter.ts";
 import type { LabState } from "../../runtime/simulation/lab-state.ts";
 import {
   forgetReplaced,
-  historyToKeep,
+  historiesToKeep,
   restoreReplaced,
   rewindForApply,
 } from "../../runtime/simulation/replaced-history.ts";
@@ -44,7 +44,7 @@ const CHANGE_HISTORY: ReadonlySet<ClusterInput["kind"]> = new Set([
 
 /**
  * Applies one message to the lab. Most messages change `state` in place, and a few replace it. If the learner has
- * rewound, only a change to the cluster discards the later history: a fault with `fork`, a command with `atTerminals`.
+ * rewound, only a change to the cluster replaces the later history: a fault with `fork`, a command with `atTerminals`.
  */
 export function handleMessage(state: LabState, message: ClusterInput): LabState {
   if (CHANGE_HISTORY.has(message.kind)) endVisit(state);
@@ -74,7 +74,7 @@ export function handleMessage(state: LabState, message: ClusterInput): LabState 
     case "act":
       // The learner causes a fault, such as stopping a node. A demonstration moves only by its own steps.
       if (state.demonstration === undefined) startClock(state);
-      state.replaced = historyToKeep(state);
+      state.replaced = historiesToKeep(state);
       fork(state);
       setHead(state, inject(state.head, message.fault));
       return state;
@@ -83,10 +83,10 @@ export function handleMessage(state: LabState, message: ClusterInput): LabState 
       seek(state, state.origin + message.at);
       return state;
     case "restore-replaced":
-      restoreReplaced(state);
+      restoreReplaced(state, message.index);
       return state;
     case "forget-replaced":
-      forgetReplaced(state);
+      forgetReplaced(state, message.index);
       return state;
     case "catch-up":
       // Like `seek`, but only forward, and also beyond the newest moment.

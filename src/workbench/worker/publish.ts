@@ -60,13 +60,16 @@ function checkpointOf(state: LabState): Pick<SessionFrame, "moment" | "seen"> {
 
 /** `shown` is the world that the learner sees, which is an earlier one than `head` after a rewind. */
 function frameOf(state: LabState, shown: World): SessionFrame {
-  const { replaced } = state;
+  const replaced = state.replaced.map(({ from, moment }) => ({
+    from: from - state.origin,
+    to: moment.now - state.origin,
+  }));
   const terminals = state.visit?.lab ?? state;
   const { saved, unsaved } = splitFilesOf(state);
   return {
     now: shown.simulation.now - state.origin,
     latest: state.head.simulation.now - state.origin,
-    replaced: replaced && { from: replaced.from - state.origin, to: replaced.moment.now - state.origin },
+    replaced: replaced.length > 0 ? replaced : undefined,
     pace: state.pace,
     fastForward: fastForwardOf(state),
     ended: state.ended,

@@ -21,7 +21,7 @@ export function startLab(message: ClusterStart): LabState {
   const world = bootedWorld(lab);
   const restored = restoreFromMoment(createLabState(lab, countSetUpInputs(world), world), moment);
   // A moment lacks the editor that was open, and the files that are never saved. The page sends both beside it.
-  const state = { ...restored, replaced: moment.replaced, editing, unsavedFiles: [unsavedFiles] };
+  const state = { ...restored, replaced: moment.replaced ?? [], editing, unsavedFiles: [unsavedFiles] };
   // `isEchoed` asks for the commands and their output to be printed again, because the terminal's text was not saved.
   return message.isEchoed === true ? { ...state, output: transcriptOf(state) } : state;
 }

@@ -1,6 +1,7 @@
 import { useLocation } from "@docusaurus/router";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { playgroundOf } from "../../../runtime/protocol/playground.ts";
+import { storedQueue } from "../../../runtime/storage/command-queue.ts";
 import { labText } from "../../../text/lab.ts";
 import { LazyStudio, warmStudio } from "../../lab/launcher.tsx";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
@@ -60,7 +61,7 @@ export function ChapterDock({ chapter }: { readonly chapter: string }): ReactNod
             <CloseDock onClick={hide} />
           </header>
           <div className="dock-first">
-            <EarlyPrompt id={id} />
+            <EarlyPrompt id={id} queue={open.link === undefined ? storedQueue(id) : undefined} />
           </div>
         </DockFrame>
       )}

@@ -20,6 +20,7 @@ import { createDraft } from "../model/steps/parts.ts";
 import { Question } from "../questions/question.tsx";
 import { findSubjectFile, SubjectFile } from "../questions/subject.tsx";
 import { findStartState } from "../../../workbench/session/find-start-state.ts";
+import { savedCommandsOf } from "../../../workbench/session/saved-commands.ts";
 import type { Bookmark } from "../../../runtime/storage/bookmark.ts";
 import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
@@ -161,8 +162,9 @@ function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }
 }
 
 /** A prompt that takes typing before the real terminal has loaded. */
-export function EarlyTerminal({ card }: Props): ReactNode {
+export function EarlyTerminal({ card, link }: ClusterProps): ReactNode {
   const wasTried = (useSavedWork(progressStore(), card)?.attempts ?? 0) > 0;
+  const { queued: read, save } = savedCommandsOf(card);
   const isLevel = card.level !== undefined;
   // A level may open with a command ready at the prompt.
   const firstCommand = card.level?.begin?.prompt;
@@ -175,6 +177,7 @@ export function EarlyTerminal({ card }: Props): ReactNode {
         <div className="wb-screens">
           <EarlyPrompt
             id={card.id}
+            queue={link === undefined ? { read, write: (queued) => save({ queued }) } : undefined}
             suggests={!isLevel}
             takesFocus={opensInTerminal(card)}
             firstLine={wasTried ? undefined : firstCommand}

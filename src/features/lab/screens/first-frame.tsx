@@ -65,7 +65,7 @@ function usePanes({ card, open }: Props): LabPanes {
     hasPicture,
     guide: <EarlyGuide card={card} wasTried={wasTried} bookmark={isFromLink ? NO_BOOKMARK : readBookmark(card)} />,
     files: hasEarlyEditor(card, open) ? editor : null,
-    terminal: hasCluster && !onlyAsksQuestions ? <EarlyTerminal card={card} /> : null,
+    terminal: hasCluster && !onlyAsksQuestions ? <EarlyTerminal card={card} link={open.link} /> : null,
     outcome: (
       <EarlyOutcome card={card}>
         {hasPicture ? (insteadOfCluster ?? <EarlyCluster card={card} link={open.link} />) : null}

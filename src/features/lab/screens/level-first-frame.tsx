@@ -37,6 +37,6 @@ export function LevelFirstFrame({ card, open }: ComponentProps<typeof FirstFrame
       <EarlyCaption />
     </div>
   );
-  const terminal = card.takesCommands ? <EarlyTerminal card={card} /> : null;
+  const terminal = card.takesCommands ? <EarlyTerminal card={card} link={open.link} /> : null;
   return <EarlyFrame card={card} open={open} panes={{ guide, files: file, terminal, outcome, hasPicture: true }} />;
 }

@@ -59,7 +59,7 @@ export function useScreen({ card, managed, session }: ScreenProps, options: Term
   const lab = useLoop({ card, session, attempt, store, type, resetCount });
   // A level can begin with a command at the prompt. It is offered on the first visit, and after each reset.
   // The prompt that was shown while the engine loaded has usually offered it already, and its text is taken over.
-  const [hasEarlyText] = useState(() => hasEarlyKeys(card.id));
+  const [hasEarlyText] = useState(() => hasEarlyKeys(card.id) || session.expected().length > 0);
   const suggestFirstCommand = useEffectEvent(() => {
     const line = card.level?.begin?.prompt;
     const isAtBeginning = resetCount > 0 || !(attempt.wasTried || hasEarlyText);
