@@ -99,6 +99,14 @@ finaleSolved:
   source: u2wlrl
   linted: brt96o
   text: 你拿下了最终关！
+mayBeDeleted:
+  source: 33bqii
+  linted: luv36u
+  text: 你的学习记录只保存在这个浏览器中，而浏览器可能删除它。如果一周没有访问，Safari 就会这样做。
+export:
+  source: y5qlxz
+  linted: yhqgl2
+  text: 导出我的学习记录
 playSkipped:
   source: zmc3ze
   linted: dy596w

@@ -12,6 +12,7 @@ import {
 } from "../../runtime/console/console.ts";
 import { useRegionLabel } from "../../ui/region-label.ts";
 import { useSession } from "../session/use-session.ts";
+import { consoleByInput } from "./consoles.ts";
 import { keepFitted } from "./fit.ts";
 import { acceptTextInput, isProcessKey } from "./text-input.ts";
 import { WaitNote } from "./wait-note.tsx";
@@ -197,6 +198,7 @@ function openTerminal(
     wrapsWords: true,
     sideways: keepsTables === true ? fitting : undefined,
   });
+  if (xterm.textarea !== undefined) consoleByInput.set(xterm.textarea, opened);
   return {
     xterm,
     console: opened,

@@ -8,6 +8,7 @@ import { takeawayOf } from "../model/levels/takeaway.ts";
 import { useReadingPause } from "./use-reading-pause.ts";
 import { SolvedHeading } from "../widgets/solved-heading.tsx";
 import { levelText } from "../text/level.ts";
+import { ExportOffer } from "./export-offer.tsx";
 import { LevelLink } from "./level-link.tsx";
 import { NextLevel } from "./next-level.tsx";
 import type { Onward } from "../model/levels/onward.ts";
@@ -32,6 +33,7 @@ export function Win({ lab, onward }: Props): ReactNode {
     <div ref={panel} tabIndex={-1} className="level-win" data-digest={lab.state.result?.final?.digest}>
       <Achievement lab={lab} onward={onward} />
       <NextLevel lab={lab} onward={onward} />
+      {onward.isEnding ? <ExportOffer finale={lab.card.id} /> : null}
     </div>
   );
 }
@@ -50,6 +52,7 @@ export function FinaleWin({ lab, children }: Pick<Props, "lab"> & { readonly chi
     <div ref={panel} tabIndex={-1} className="level-finish" data-outdated={lab.state.isEdited}>
       <Achievement lab={lab} onward={onward} />
       <NextLevel lab={lab} onward={onward} />
+      {onward.isEnding ? <ExportOffer finale={lab.card.id} /> : null}
       <PacketPath lab={lab} />
       <p className="wb-next">
         {skipped && <LevelLink level={skipped.id}>{levelText.playSkipped()}</LevelLink>}
