@@ -211,7 +211,7 @@ export { isSlipInFix } from "./kinds/quiz/excuse-fix.ts";
 export { withUnfilteredOutput } from "./kinds/quiz/unfiltered.ts";
 export { judgeTypedAnswer } from "./kinds/quiz/read-answer.ts";
 export { type PlayedQuestion, playQuestion, situationOf } from "./kinds/quiz/play-question.ts";
-export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./model/question-run.ts";
+export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./format/question-run.ts";
 export { stageQuestion } from "./kinds/quiz/transcribe.ts";
 export { type Transcript, type TranscriptEntry, transcriptText } from "./kinds/quiz/transcript.ts";
 export { type AnswerVerdict, findingOf } from "./kinds/quiz/verdict.ts";
@@ -233,6 +233,7 @@ export {
   handInFor,
   isBelow,
 } from "./model/project.ts";
+export type { LabHistory } from "./model/traits.ts";
 export { BOOK_PROJECT, SAVED, type Stage, stagesIn } from "./model/project.ts";
 export {
   NODE_STATES,
@@ -243,19 +244,20 @@ export {
   type SceneNode,
   type Tally,
   totalOf,
-  type YearDay,
-  type YearMeasure,
-  type YearPlan,
   type YearSample,
-} from "./model/year.ts";
+} from "./kinds/year/samples.ts";
+export { type YearDay, type YearMeasure, yearOf, type YearPlan } from "./format/stages/year.ts";
 export { playYear, type YearFiles, type YearStep } from "./kinds/year/play-year.ts";
 export { scorecardOf, type ScorecardStage } from "./text/scorecard.ts";
+
+// The cluster in which a chapter's commands run.
+export { CHAPTER_SEED, clusterOfChapter, openCluster, SETTLING_SECONDS } from "./catalog/chapter-cluster.ts";
 
 // Exercises that are generated from templates.
 export type { Generated } from "./templating/assemble.ts";
 export { type DataDirectory, type DataFiles, type DataSource, translatedSource } from "./templating/data-files.ts";
 export { generate, personalId } from "./catalog/generate.ts";
-export { familyOf } from "./model/generated-ids.ts";
+export { familyOf } from "./catalog/generated-ids.ts";
 export { quickReport } from "./templating/trial.ts";
 
 // Exams.
@@ -293,9 +295,11 @@ export {
 export { freshSeed, repeatsCause } from "./kinds/incidents/recent.ts";
 export { type Postmortem, postmortemOf } from "./kinds/incidents/postmortem.ts";
 export { type Ticket as IncidentTicket, ticketOf } from "./kinds/incidents/postmortem/diagram.ts";
-export type { Gauge } from "./model/gauge.ts";
-export type { LiveMap } from "./model/live-map.ts";
-export { type RequestSpan, withRequest } from "./kinds/incidents/request-spans.ts";
+export type { Gauge } from "./kinds/incidents/gauge.ts";
+export type { LiveMap } from "./kinds/incidents/live-map.ts";
+export type { Customers } from "./kinds/incidents/customers.ts";
+export type { IncidentMonitor } from "./kinds/incidents/traits.ts";
+export type { RequestSpan } from "./kinds/incidents/request-spans.ts";
 export { assignedIncident } from "./kinds/incidents/assigned.ts";
 
 // The drill.

@@ -4,7 +4,7 @@ import { generateIncident, personalIncident } from "../kinds/incidents/assigned.
 import type { Generated } from "../templating/assemble.ts";
 import { decodeLabCode } from "../templating/code.ts";
 import type { DataSource } from "../templating/data-files.ts";
-import { type Family, familyOf } from "../model/generated-ids.ts";
+import { type Family, familyOf } from "./generated-ids.ts";
 import { templatingTextIn } from "../templating/text/catalog.ts";
 
 /** Returns undefined if the numbers name something that this release does not have. */

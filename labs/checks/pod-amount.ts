@@ -3,7 +3,14 @@ import { type Api, formatQuantity, milliValue, objectsIn, podAmounts, type World
 import { type Fact, phrase } from "../model/phrase.ts";
 import { firstOf } from "./network/connections.ts";
 import type { Condition } from "./goals.ts";
-import type { AmountRange } from "../model/spec.ts";
+
+export interface AmountRange {
+  /** The Pods' label `app`. */
+  readonly app: string;
+  readonly of: `${"requests" | "limits"}.${"cpu" | "memory"}`;
+  readonly min?: string;
+  readonly max?: string;
+}
 
 /** The application has Pods, and each has an amount in the range. Pods that have failed or are terminating do not count. */
 export function amountWithin(reason: string, range: AmountRange, namespace = "default"): Condition {

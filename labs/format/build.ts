@@ -5,13 +5,14 @@ import { asRecord } from "../grading/truth.ts";
 import type { Lab, LabFile, Submission } from "../model/lab.ts";
 import type { Truth } from "../model/run.ts";
 import type { LabCode } from "../model/lab-code.ts";
-import { checkOf, diagnosisOf } from "./checks.ts";
+import { checkOf, diagnosisOf, type TemplateCode } from "./checks.ts";
 import { topologyOf } from "./cluster.ts";
 import { withLimits } from "./pictures/with-limits.ts";
 import { readFinderOf, withGoals } from "./reads.ts";
 import { buildRuns } from "./runs.ts";
 import { scenarioOf } from "./scenario.ts";
-import type { LabSpec } from "../model/spec.ts";
+import type { LabSpec } from "./spec.ts";
+import { shopOutagesIn } from "./shop/outages.ts";
 import type { StageDefinition } from "./stages/stage-definition.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
@@ -46,7 +47,7 @@ const EVERYDAY_TOPOLOGY: Partial<Topology> = {
   bootstrap: "full",
 };
 
-export function buildLab({ id, spec, start, solution }: LabDefinition, code: LabCode = {}): Lab {
+export function buildLab({ id, spec, start, solution }: LabDefinition, code: TemplateCode = {}): Lab {
   const { version = 1, seed = 1, claims = [], setUp = [], storyEvents = [], answer } = spec;
   const { mustKeep, mustSurvive, mayUse, prerequisites, simulatedOnly, settle: standing } = spec;
   const undeclaredCheck = Object.keys(code.checks ?? {}).find(
@@ -78,6 +79,8 @@ export function buildLab({ id, spec, start, solution }: LabDefinition, code: Lab
     files: filesOf(spec, start),
     play: scenarioOf(spec, code),
     checks: spec.checks.map((check) => checkOf({ id, spec, code }, check)),
+    // Any step may start customers, so this does not depend on the field `customers`.
+    findOutages: shopOutagesIn,
     diagnoses: [...(spec.diagnoses ?? []).map(diagnosisOf), ...(code.diagnoses ?? [])],
     ...(code.dangers === undefined ? {} : { dangers: code.dangers }),
     ...questionsOf(spec, code),

@@ -9,13 +9,19 @@ import { forEachCase } from "./each.ts";
 import { measureMilestone } from "./milestones.ts";
 import { predictionCheck } from "./predictions.ts";
 import { lastFaultAt } from "./scenario.ts";
-import type { CauseSpec, CheckSpec, LabSpec } from "../model/spec.ts";
+import type { CauseSpec, CheckSpec, ConditionSpec, LabSpec } from "./spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
+
+/** The code of a lab that is made from a template may have more than a `checks.ts`. */
+export interface TemplateCode extends LabCode {
+  /** Rewords what a failed condition has found. Its check can then no longer run on a real cluster. */
+  readonly explain?: (condition: ConditionSpec, found: Fact) => Fact;
+}
 
 interface LabContext {
   readonly id: string;
   readonly spec: LabSpec;
-  readonly code: LabCode;
+  readonly code: TemplateCode;
 }
 
 export function checkOf(lab: LabContext, check: CheckSpec): Check {
@@ -61,7 +67,7 @@ function evaluatorOf({ id, spec, code }: LabContext, check: CheckSpec): Evaluato
   return evaluator;
 }
 
-function conditionsEvaluator(spec: LabSpec, check: CheckSpec, { explain }: LabCode): Evaluator {
+function conditionsEvaluator(spec: LabSpec, check: CheckSpec, { explain }: TemplateCode): Evaluator {
   const { when = "end", withinSeconds = 0 } = check;
   const conditions = (check.conditions ?? []).flatMap(forEachCase).map((conditionSpec): Condition => {
     const condition = conditionOf(conditionSpec, conditionSpec.message ?? check.id);

@@ -1,5 +1,5 @@
 import { bareMachines, builtInKinds, kubeadmCluster, type NodeSpec, type Topology, workers } from "@workbook/engine";
-import type { ClusterSettings, LabSpec } from "../model/spec.ts";
+import type { ClusterSettings, LabSpec } from "./spec.ts";
 
 export function topologyOf(settings: ClusterSettings = {}): Topology {
   const { workers: count = 2, kubeadm = false, nodes = {}, ...fields } = settings;

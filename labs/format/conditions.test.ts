@@ -4,7 +4,7 @@ import { evaluateCondition } from "../checks/goals.ts";
 import shared from "../text/en.json" with { type: "json" };
 import { fill } from "../text/words.ts";
 import { conditionOf } from "./conditions.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 
 const created = (object: object) => `echo '${JSON.stringify(object)}' | kubectl create -f -; sleep 1`;
 const custom = (kind: string, plural: string, scope: string) => [

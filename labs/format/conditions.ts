@@ -15,14 +15,14 @@ import {
 } from "../checks/goals.ts";
 import { permissionsWithin } from "../checks/permissions.ts";
 import { hasRead } from "../checks/reads.ts";
-import { shopCondition } from "../checks/shop.ts";
+import { shopCondition } from "./shop/condition.ts";
 import type { ObjectPlace, CommandObservation } from "../model/lab.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 import { resourceNamed } from "./cluster.ts";
 import { observe, observeObject } from "./expressions.ts";
 import { patternOf } from "./pattern.ts";
 import { policyCondition } from "./policy-condition.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import {
   allPings,

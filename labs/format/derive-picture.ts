@@ -5,7 +5,7 @@ import type { RequestsOptions } from "./pictures/paths/requests.ts";
 import type { PictureTrial } from "./pictures/trial.ts";
 import { forEachCase } from "./each.ts";
 import { omitUndefined } from "./omit-undefined.ts";
-import type { ConditionSpec, LabSpec } from "../model/spec.ts";
+import type { ConditionSpec, LabSpec } from "./spec.ts";
 
 /** Further trials and requests are spare ones. */
 const TRIALS_SHOWN_MAX = 6;

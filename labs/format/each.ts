@@ -1,7 +1,7 @@
 // The field `each`, which repeats a run, an observation or a condition.
 import { substitute, type Variables } from "../scenario/placeholders.ts";
 import { mapStrings } from "../model/map-strings.ts";
-import type { Cases } from "../model/spec.ts";
+import type { Cases } from "./spec.ts";
 
 /** One copy for each case, in which `<<id>>` and `<<NAME>>` are replaced. */
 export function forEachCase<Part extends { readonly each?: Cases }>(part: Part): readonly Part[] {

@@ -1,7 +1,7 @@
 // `fails: true` means that a command ran its test and got a negative result. A command that never got so far proves nothing.
 import type { World } from "@workbook/engine";
 import { exec } from "../checks/fork.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 
 const NOT_FOUND = /error from server \(NotFound\)/i;
 

@@ -1,5 +1,5 @@
 import type { Item } from "../model/quiz.ts";
-import type { QuestionRun } from "../model/question-run.ts";
+import type { QuestionRun } from "./question-run.ts";
 
 /** The explanations that an answer to the question can lead to. */
 export function explanationIdsOf(item: Item, run: QuestionRun | undefined): readonly string[] {

@@ -6,7 +6,7 @@ import type { ConditionResult } from "../checks/goals.ts";
 import { lastMove } from "../checks/reads.ts";
 import type { CommandObservation } from "../model/lab.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 import { toCachedCelValue, objectsMatching, variablesFor } from "./variables.ts";
 import { setupErrorOf } from "./expected-failure.ts";
 

@@ -1,6 +1,6 @@
 // Size limits for labs. Each limit is checked before the work that it guards.
 import type { LabFieldError, LabProblem, LabSource } from "./source.ts";
-import type { LabSpec } from "../model/spec.ts";
+import type { LabSpec } from "./spec.ts";
 import { labFormatText } from "./text/catalog.ts";
 
 const DEFINITION_LENGTH_MAX = 100_000;

@@ -1,7 +1,7 @@
 import { evaluateCondition } from "../checks/goals.ts";
 import type { Evidence } from "../model/lab.ts";
 import type { ProgressPart } from "../model/progress.ts";
-import type { MilestoneSpec } from "../model/spec.ts";
+import type { MilestoneSpec } from "./spec.ts";
 import { conditionOf } from "./conditions.ts";
 import { forEachCase } from "./each.ts";
 import { omitUndefined } from "./omit-undefined.ts";

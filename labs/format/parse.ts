@@ -5,7 +5,7 @@ import { checkSourceLimits } from "./limits.ts";
 import { TEXT_SCHEMA } from "./schema/schema.ts";
 import { parseStage } from "./stages/parse-stage.ts";
 import { type LabFieldError, type LabSource, TEXT_FILE } from "./source.ts";
-import type { LabSpec } from "../model/spec.ts";
+import type { LabSpec } from "./spec.ts";
 import type { StageDefinition } from "./stages/stage-definition.ts";
 import { orderSteps } from "./steps.ts";
 import { validateLabText, type LabText, messagesOf } from "./text.ts";

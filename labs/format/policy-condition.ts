@@ -5,7 +5,7 @@ import { dependingOn } from "../checks/network/routing-samples.ts";
 import { allowed, closed } from "../checks/network/policies.ts";
 import { blocksInPolicies, everyPod, unrestricted } from "../checks/network/policy-peers.ts";
 import { sampleAddresses } from "../checks/network/ranges.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 
 export function policyCondition(spec: NonNullable<ConditionSpec["policies"]>, reason: string): Condition {
   const { from, to, without = [], open, protocol, except } = spec;

@@ -5,8 +5,8 @@ import { predictsChoice, predictsNumber } from "../checks/answers/predictions.ts
 import { predictsTable } from "../checks/answers/table.ts";
 import { predictsText } from "../checks/answers/text.ts";
 import type { Evaluator, Evidence } from "../model/lab.ts";
-import type { Prediction } from "../model/prediction.ts";
-import type { Tolerance, CheckSpec } from "../model/spec.ts";
+import type { Prediction, Tolerance } from "../model/prediction.ts";
+import type { CheckSpec } from "./spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
 /** Builds the check that compares the learner's prediction with the correct answer. */

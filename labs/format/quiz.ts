@@ -2,7 +2,7 @@
 import type { Misconception } from "../model/misconception.ts";
 import type { Unit } from "../model/prediction.ts";
 import type { Item, Question, Quiz } from "../model/quiz.ts";
-import type { QuestionRun, Task } from "../model/question-run.ts";
+import type { QuestionRun, Task } from "./question-run.ts";
 import { substitute } from "../scenario/placeholders.ts";
 import { type Schema, validateSchema } from "./schema/json-schema.ts";
 import { patternProblem } from "./pattern.ts";
@@ -11,7 +11,7 @@ import { CLUSTER } from "./schema/schema.ts";
 import { RUN_SCHEMA, SAMPLES, TASK_FIELDS } from "./schema/schema-quiz-run.ts";
 import { validateQuestionRun } from "./validation/validate-quiz-run.ts";
 import type { LabFieldError } from "./source.ts";
-import type { ClusterSettings } from "../model/spec.ts";
+import type { ClusterSettings } from "./spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { requireOneOf, errorIf } from "./yaml-file.ts";
 import { labFormatText } from "./text/catalog.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { grade, prepare } from "../grading/grade.ts";
-import type { LabSpec } from "../model/spec.ts";
+import type { LabSpec } from "./spec.ts";
 import { buildLab } from "./build.ts";
 import { validateLabSpec } from "./validation/validate.ts";
 

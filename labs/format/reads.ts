@@ -3,7 +3,7 @@ import { type LineSpan, worldAtStep } from "@workbook/engine";
 import { evaluateCondition } from "../checks/goals.ts";
 import type { Lab } from "../model/lab.ts";
 import type { LabPicture } from "../model/lab-picture.ts";
-import type { CheckSpec, LabSpec, ReadSpec } from "../model/spec.ts";
+import type { CheckSpec, LabSpec, ReadSpec } from "./spec.ts";
 import { conditionOf } from "./conditions.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { patternOf } from "./pattern.ts";

@@ -7,7 +7,7 @@ import type { TruthValue } from "../scenario/recording.ts";
 import type { Seen, Step } from "../scenario/step.ts";
 import { forEachCase } from "./each.ts";
 import { addressesIn, resolveStep, withNames } from "./names.ts";
-import type { ObservationSpec, RunSpec, StepSpec } from "../model/spec.ts";
+import type { ObservationSpec, RunSpec, StepSpec } from "./spec.ts";
 import { eventOf, evaluateOrThrow, type Variables, variablesFor } from "./variables.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 

@@ -2,7 +2,7 @@ import type { Fault, World } from "@workbook/engine";
 import type { Drawn, Play, Move } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
 import { resolveStep } from "./names.ts";
-import type { ClientSpec, FaultSpec, LabSpec } from "../model/spec.ts";
+import type { ClientSpec, FaultSpec, LabSpec } from "./spec.ts";
 import { objectsMatching, evaluateOrThrow, variablesFor } from "./variables.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 

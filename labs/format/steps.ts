@@ -1,7 +1,7 @@
 // The `steps` of a lab's `text/en.yaml`.
 import { positionOf } from "@workbook/engine";
 import type { Prediction } from "../model/prediction.ts";
-import type { LabSpec } from "../model/spec.ts";
+import type { LabSpec } from "./spec.ts";
 import type { LabWords } from "../text/words.ts";
 import type { LabFieldError } from "./source.ts";
 import { labFormatText } from "./text/catalog.ts";

@@ -2,7 +2,7 @@
 import type { CheckWords, LabWords, Message } from "../text/words.ts";
 import shared from "../text/en.json" with { type: "json" };
 import type { LabFieldError } from "./source.ts";
-import type { CheckSpec, LabSpec } from "../model/spec.ts";
+import type { CheckSpec, LabSpec } from "./spec.ts";
 import { forEachCase } from "./each.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { requireOneOf, errorIf } from "./yaml-file.ts";

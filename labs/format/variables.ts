@@ -4,7 +4,7 @@ import { trafficOf, type World } from "@workbook/engine";
 import { inSeconds } from "../authoring/steps.ts";
 import { countReadyPods } from "../checks/pod-lines.ts";
 import { resourceNamed } from "./cluster.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 
 export type Variables = Readonly<Record<string, unknown>>;
 

@@ -2,13 +2,6 @@
 // cannot be why a repair fails, and the verdict must not suggest that it is.
 import type { NotSimulated, Omission } from "@workbook/engine";
 
-/** By client, for what was refused. A function that PostgreSQL's `SELECT` calls may have an effect, so only some are listed. */
-const QUESTIONS: Readonly<Record<string, RegExp>> = {
-  psql: /^(?:show |\\[dl]|the other columns|select (?!.*\binto\b)(?!.*\b(?!(?:count|sum|min|max|now|version)\()\w+\())/is,
-  pg_dump: /^/,
-  "redis-cli": /^(?:info|role|monitor|scan|ttl|client list|slowlog get|memory usage|config get|--scan|--stat)\b/i,
-};
-
 /** Commands that only read, whatever their options. */
 const READERS = new RegExp(
   `^(?:${[
@@ -25,21 +18,11 @@ const READERS = new RegExp(
   ].join("|")})(?: |$)`,
 );
 
-/** These send or capture packets, which a lab about the network may ask for. */
-const NETWORK_TOOLS = /^(?:dig|nslookup|host|ping|traceroute|tracepath|mtr|tcpdump)(?: |$)/;
-
 /** Output that is kept or passed to a command that may write, and an exit code that decides what runs next, can be part of a repair. */
 const USES_OUTPUT =
   /&&|\|\||\b(?:if|while|until) |--output-directory|\$\(|`|(?<!2)>(?! ?\/dev\/null|&)|\|\s*(?:sudo )?(?:k|kubectl|xargs|tee|while|\w*sh)\b/;
 /** Such a line may put the command into a probe or a container. */
 const IN_SPECIFICATION = /\b(?:patch|apply|create|replace|edit|run(?!.* --rm))\b/;
-
-/** For incidents, whose checks depend on no query. `ran` has the learner's command lines. */
-export function isQuestion({ command, what }: NotSimulated, ran: readonly string[]): boolean {
-  const [client] = command.split(" ");
-  if (Object.hasOwn(QUESTIONS, client)) return QUESTIONS[client]?.test(what) === true;
-  return [READERS, NETWORK_TOOLS].some((readers) => isUnusedRead({ command, what }, ran, readers));
-}
 
 /** A container reports a gap under its Pod's name, and the command as `what`. */
 export function isUnusedRead(

@@ -18,7 +18,6 @@ import type { Lab, ExecutedCommand, Submission } from "../model/lab.ts";
 import { handInFor } from "../model/project.ts";
 import { HOME } from "../scenario/environment.ts";
 import { answerAmong } from "./answer-files.ts";
-import { runSetUpLine } from "./set-up-line.ts";
 
 /** A world with the learner's answer in it, before the first schedule. */
 export interface Staged {
@@ -97,8 +96,8 @@ function kindsIn(texts: readonly string[]): readonly string[] {
 const WORKLOAD_PODS_MAX = { level: 100, lab: 300 };
 
 export function bootLab(lab: Lab, seed: number = lab.seed, cluster: Topology = lab.cluster): World {
-  // A teacher's lab, a drill and a playground may be meant to be large.
-  const isSmall = lab.checks.length > 0 && lab.simulatedOnly !== "custom" && !lab.id.startsWith("drill/");
+  // A teacher's lab and a playground may be meant to be large.
+  const isSmall = lab.checks.length > 0 && lab.simulatedOnly !== "custom" && lab.traits?.mayBeLarge !== true;
   const workloadPodsMax = WORKLOAD_PODS_MAX[lab.level === undefined ? "lab" : "level"];
   const limited = isSmall ? { workloadPodsMax, ...cluster } : cluster;
   return boot(lab.omitsProbeLogs === true ? { ...limited, omitsProbeLogs: true } : limited, { seed });
@@ -123,7 +122,8 @@ export function stageStarter(
     withoutControllers,
   );
   const lines = isWhole ? [...lab.setUp, ...(lab.standing ?? [])] : lab.setUp;
-  return { world: lines.reduce((world, line) => runSetUpLine(world, line).world, withFiles) };
+  const run = lab.traits?.runSetUpLine ?? exec;
+  return { world: lines.reduce((world, line) => run(world, line).world, withFiles) };
 }
 
 /** The files that exist during the set-up. A stage's starter files are not among them, because the learner may have deleted them. */

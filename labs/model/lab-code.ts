@@ -1,7 +1,5 @@
 import type { World } from "@workbook/engine";
-import type { ConditionSpec } from "./spec.ts";
 import type { ApiRule, Drawn, Evaluator, Lab, Play, Move } from "./lab.ts";
-import type { Fact } from "./phrase.ts";
 
 /** What a lab's `checks.ts` exports as `code`: the parts of the lab that `lab.yaml` cannot express. */
 export interface LabCode extends Partial<
@@ -13,8 +11,6 @@ export interface LabCode extends Partial<
   readonly limits?: Readonly<Record<string, number | object>>;
   /** The parts of checks that can run against a real cluster, by id. */
   readonly onApi?: Readonly<Record<string, ApiRule | undefined>>;
-  /** Rewords what a failed condition has found. Its check can then no longer run on a real cluster. */
-  readonly explain?: (condition: ConditionSpec, found: Fact) => Fact;
   /** Ends the wait after the answer before `settleSeconds` are over. */
   readonly isSettled?: Play["isWarm"];
   /** The faults of one schedule, in addition to those of `lab.yaml`. */

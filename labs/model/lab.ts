@@ -1,7 +1,5 @@
 import type { LineSpan, MetricsView, Millis, Topology, TraceLine, World, SentRequest } from "@workbook/engine";
 import type { Step } from "../scenario/step.ts";
-import type { Gauge } from "./gauge.ts";
-import type { LiveMap } from "./live-map.ts";
 import type { LabPicture } from "./lab-picture.ts";
 import type { LabView, ReplayPicture } from "./lab-view.ts";
 import type { Fact, Facts } from "./phrase.ts";
@@ -10,6 +8,7 @@ import type { ProgressPart, ReplyRules } from "./progress.ts";
 import type { BadDay, Stage } from "./project.ts";
 import type { Run, Truth } from "./run.ts";
 import type { TestDays } from "./test-days.ts";
+import type { Traits } from "./traits.ts";
 import type { Level } from "./level.ts";
 
 /**
@@ -22,6 +21,7 @@ export interface Lab {
   /** Incremented when the task changes. Stored answers belong to one version. */
   readonly version: number;
   readonly kind: LabKind;
+  readonly traits?: Traits;
   /** Set if the lab is a stage of a project. */
   readonly stage?: Stage;
   /** The ids of the claims of the notes that the lab tests. */
@@ -31,7 +31,7 @@ export interface Lab {
   readonly graded?: Partial<Topology>;
   /** Whether manifests are graded in the learner's own cluster instead of a reduced one. */
   readonly isGradedWhole?: boolean;
-  /** See `Topology`. It is not in `cluster`, whose hash the lock files of released incidents contain. */
+  /** See `Topology`. It is not in `cluster`, whose hash released lock files contain. */
   readonly omitsProbeLogs?: true;
   readonly seed: number;
   /** The files in the learner's home directory. The editable ones are the answer. */
@@ -95,10 +95,8 @@ export interface Lab {
   readonly prepare?: () => void;
   /** The days on which the lab tests an alert, for the drawing `paging`. */
   readonly testDays?: TestDays;
-  /** For an incident whose health is not measured by requests: the history of its measure. Times count from `origin`. */
-  readonly gauge?: (world: World, origin: number) => Gauge;
-  /** For an incident: the present state of what the commands since `start` have looked at. */
-  readonly liveMap?: (start: World, world: World) => LiveMap;
+  /** The periods of a test run in which harm was done, other than to the requests of `traffic`. A replay opens in one. */
+  readonly findOutages?: (evidence: Evidence) => readonly Outage[];
   /** Known wrong answers. The first that matches chooses the message of the failed check. */
   readonly diagnoses: readonly Diagnosis[];
   /** What the applied answer risks on a real cluster. These are warnings, and cost no points. */
@@ -272,6 +270,11 @@ export interface Evidence {
   readonly forkedAt: Millis;
   /** Whether the schedule is over: a check that has not decided by then has failed. */
   readonly isOver: boolean;
+}
+
+export interface Outage {
+  readonly from: Millis;
+  readonly to: Millis;
 }
 
 /** The result of a command. Checks do not get its text, because a command can be written in many ways. */

@@ -85,3 +85,9 @@ export function needsLabel(id: string): boolean {
 
 /** Separates the right answers where there are several. A message shows `Phrases.or` in its place. */
 export const EITHER = " ∨ ";
+
+/** How far a number may be off: an amount in the unit of the question, a share of the truth, or a factor. */
+export type Tolerance = number | { readonly percent: number } | { readonly factor: number };
+
+/** The first step must come before the second, though not necessarily right before it. */
+export type OrderedPair = readonly [first: string, second: string];

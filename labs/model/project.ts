@@ -1,7 +1,6 @@
 // A project is a chain of labs, its stages, in which the learner keeps one set of files. Each stage adds bad days:
 // test runs with their own faults and checks. A grade applies the files once, and forks the result for the bad days of
 // this stage and of all earlier ones.
-import type { YearPlan } from "./year.ts";
 
 export type FileTexts = Readonly<Record<string, string>>;
 
@@ -21,8 +20,8 @@ export interface Stage {
   readonly retiredIn: Readonly<Record<string, number>>;
   /** The reference files at the start of the stage. Absent from the first stage, and if a teacher keeps them private. */
   readonly checkpoint?: FileTexts;
-  /** The year of the bad days so far. Absent if none has customers or traffic. */
-  readonly year?: YearPlan;
+  /** Data for playing all bad days in one cluster, which no grade needs. `yearOf` in `format/stages` reads it. */
+  readonly year?: object;
 }
 
 /** One of the test runs that a stage's grade forks. */

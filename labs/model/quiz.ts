@@ -1,4 +1,3 @@
-import type { QuestionRun } from "./question-run.ts";
 import type { Values } from "./phrase.ts";
 import type { Unit } from "./prediction.ts";
 
@@ -9,10 +8,10 @@ import type { Unit } from "./prediction.ts";
 export interface Quiz {
   readonly chapter: string;
   readonly items: readonly Item[];
-  /** By question. */
-  readonly runs?: Readonly<Record<string, QuestionRun>>;
+  /** By question. `runOf` in `format/question-run.ts` reads them. */
+  readonly runs?: Readonly<Record<string, object>>;
   /** In a teacher's quiz: the runs with the author's own spellings, which are what a lock file hashes. */
-  readonly writtenRuns?: Readonly<Record<string, QuestionRun>>;
+  readonly writtenRuns?: Readonly<Record<string, object>>;
   /** By question, the id of the heading under which the book explains it. */
   readonly sections?: Readonly<Record<string, string>>;
 }

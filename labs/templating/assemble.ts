@@ -4,12 +4,12 @@ import { parseCases } from "../format/cases.ts";
 import { validateSchema } from "../format/schema/json-schema.ts";
 import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "../format/schema/schema.ts";
 import type { LabFieldError } from "../format/source.ts";
-import type { LabSpec } from "../model/spec.ts";
+import type { LabSpec } from "../format/spec.ts";
 import { validateLabText, type LabText, messagesOf } from "../format/text.ts";
 import { upgradeLab } from "../format/upgrade/spellings.ts";
 import { validateLabSpec } from "../format/validation/validate.ts";
 import type { Lab, Submission } from "../model/lab.ts";
-import type { LabCode } from "../model/lab-code.ts";
+import type { TemplateCode } from "../format/checks.ts";
 import { placeholdersIn } from "../scenario/placeholders.ts";
 import type { Cases } from "../format/mistake.ts";
 import type { LabWords } from "../text/words.ts";
@@ -37,7 +37,7 @@ export interface Generated {
 }
 
 /** Builds the lab without validating it, because validation compiles every expression. See `validateGeneratedLab`. */
-export function assemble(source: GeneratedSource, code: LabCode = {}): Generated {
+export function assemble(source: GeneratedSource, code: TemplateCode = {}): Generated {
   const { id, spec, title, task, text, start = {} } = source;
   const solution = { files: {}, answers: {}, commands: [], ...source.solution };
   // An exam's template has double brackets for its own variables, and single ones for the cases of `each`.

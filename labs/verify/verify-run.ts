@@ -6,7 +6,7 @@ import { judgeItem } from "../model/judge-item.ts";
 import type { Item, ItemAnswer, Quiz } from "../model/quiz.ts";
 import { judgeAnswer, type JudgedRun } from "../kinds/quiz/judge-answer.ts";
 import { type PlayedQuestion, playQuestion } from "../kinds/quiz/play-question.ts";
-import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../model/question-run.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../format/question-run.ts";
 import { stageQuestion } from "../kinds/quiz/transcribe.ts";
 import { transcriptText } from "../kinds/quiz/transcript.ts";
 import { withUnfilteredOutput } from "../kinds/quiz/unfiltered.ts";

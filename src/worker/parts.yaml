@@ -290,7 +290,11 @@ quiz:
 quiz-pictures:
   modules: [src/features/quiz/worker/draw-run.ts]
 failed-run:
-  modules: [src/runtime/simulation/failed-run.ts, labs/grading/replay/step-into.ts, labs/grading/replay/harm.ts]
+  modules:
+    - src/runtime/simulation/failed-run.ts
+    - labs/grading/replay/step-into.ts
+    - labs/grading/replay/harm.ts
+    - labs/format/shop/outages.ts
 failure-clip:
   modules: [src/workbench/worker/failure-clip.ts]
 custom-labs:

@@ -10,7 +10,7 @@ import { itemWordsFor } from "../../labs/text/item-words.ts";
 import type { Item } from "../../labs/model/quiz.ts";
 import { judgeAnswer } from "../../labs/kinds/quiz/judge-answer.ts";
 import { playQuestion } from "../../labs/kinds/quiz/play-question.ts";
-import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../../labs/model/question-run.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../../labs/format/question-run.ts";
 import { transcriptText } from "../../labs/kinds/quiz/transcript.ts";
 import { english } from "../../labs/text/english.ts";
 import { itemTrialsOf, keyLinesOf, keyOf, quizTrialsOf } from "../../labs/verify/verify-quiz.ts";

@@ -4,7 +4,7 @@ import { chapterOf } from "../../labs/chapters/index.ts";
 import { judgeAnswer } from "../../labs/kinds/quiz/judge-answer.ts";
 import { playQuestion } from "../../labs/kinds/quiz/play-question.ts";
 import { transcriptText } from "../../labs/kinds/quiz/transcript.ts";
-import { answerOfSample, type QuestionRun, runOf, type Sample } from "../../labs/model/question-run.ts";
+import { answerOfSample, type QuestionRun, runOf, type Sample } from "../../labs/format/question-run.ts";
 import { drawAnswer, drawQuestion } from "../../src/features/quiz/worker/draw-run.ts";
 import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
 import type { SpreadPicture } from "../../src/pictures/drawings/traffic/spread/spread.ts";

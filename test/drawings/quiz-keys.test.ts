@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { chapterOf } from "../../labs/chapters/index.ts";
 import { judgeAnswer } from "../../labs/kinds/quiz/judge-answer.ts";
 import { playQuestion } from "../../labs/kinds/quiz/play-question.ts";
-import { answerOfSample, runOf, type Sample } from "../../labs/model/question-run.ts";
+import { answerOfSample, runOf, type Sample } from "../../labs/format/question-run.ts";
 import { drawAnswer, drawQuestion } from "../../src/features/quiz/worker/draw-run.ts";
 import { layoutOf } from "../../src/pictures/drawings/control-plane/relay/layout.ts";
 import { statusOf } from "../../src/pictures/drawings/control-plane/relay/status.ts";

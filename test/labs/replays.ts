@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
 import { forEachCase } from "../../labs/format/each.ts";
-import type { ConditionSpec } from "../../labs/model/spec.ts";
+import type { ConditionSpec } from "../../labs/format/spec.ts";
 import { diagnose } from "../../labs/grading/schedule.ts";
 import { truthIn } from "../../labs/grading/truth.ts";
 import type { Evidence } from "../../labs/model/lab.ts";

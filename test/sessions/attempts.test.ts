@@ -66,8 +66,8 @@ function fakeSession() {
     frame = { ...frame, ...change };
     store.dispatch({ kind: "frame", frame, logKept: 0, logAdded: [], output: "", sideOutput: {} });
   };
-  const work = () => Promise.resolve([null, { moment, commands: frame.typed }]);
-  return { ...store, post, work, command: vi.fn(), setPace: vi.fn(), close: vi.fn() };
+  const hostState = () => Promise.resolve([null, { moment, commands: frame.typed }]);
+  return { ...store, post, hostState, command: vi.fn(), setPace: vi.fn(), close: vi.fn() };
 }
 
 describe("the clock of an exam", () => {
@@ -149,7 +149,7 @@ test("a sitting stores its work, returns to its host and its editor, and counts 
   const first = startSitting(sheet, stored(), () => one);
   await vi.advanceTimersByTimeAsync(3000);
   one.post({});
-  one.post({ ended: 2, task: 2, typed: ["ls"], editing });
+  one.post({ ended: 2, extra: 2, typed: ["ls"], editing });
   first.drafts.set({ text: "unsaved", written: "" });
   await vi.advanceTimersByTimeAsync(2000);
   vi.setSystemTime(Date.now() + 3_600_000);
@@ -160,12 +160,12 @@ test("a sitting stores its work, returns to its host and its editor, and counts 
 
   const start = vi.fn(() => two);
   const second = startSitting(sheet, stored(), start);
-  expect(start.mock.calls[0][0].work).toEqual([null, { moment, commands: ["ls"], editing }]);
+  expect(start.mock.calls[0][0].hostState).toEqual([null, { moment, commands: ["ls"], editing }]);
   expect(two.command.mock.calls).toEqual([["ssh host2"]]);
   two.post({});
   // Finishing now would discard the editor's text too.
   expect([second.isReady(), second.hasDraft()]).toEqual([false, true]);
-  two.post({ ended: 1, task: 2, typed: ["ls"], editing });
+  two.post({ ended: 1, extra: 2, typed: ["ls"], editing });
   expect([second.isReady(), second.drafts.current().text]).toEqual([true, "unsaved"]);
   two.post({ editing: undefined, ended: 2, typed: ["ls", "pwd"] });
   expect([second.drafts.current(), second.hasDraft()]).toEqual([undefined, false]);
@@ -211,7 +211,7 @@ describe("a pending command, while the terminal is opening", () => {
 
   test("is graded if the learner finishes", async () => {
     const { session, sitting } = open();
-    session.work = () => Promise.resolve([null, { moment, commands: ["echo text > a"] }]);
+    session.hostState = () => Promise.resolve([null, { moment, commands: ["echo text > a"] }]);
     await sitting.finish();
     sitting.stop();
     expect(JSON.parse(texts.get(KEY))).toMatchObject({

@@ -1,5 +1,4 @@
 // A session with the worker's real host, in the test's thread.
-import type { TaskWork } from "../../src/runtime/protocol/exam.ts";
 import type { LabMoment } from "../../src/runtime/protocol/moment.ts";
 import type { MomentOptions } from "../../src/runtime/protocol/session.ts";
 import { createStore } from "../../src/runtime/client/store.ts";
@@ -14,7 +13,7 @@ export interface QueuedSession extends ReturnType<typeof createStore> {
   readonly command: (line: string, edited?: string) => void;
   readonly moment: (options?: MomentOptions) => Promise<LabMoment | undefined>;
   readonly recording: () => Promise<string>;
-  readonly work: () => Promise<readonly (TaskWork | null)[]>;
+  readonly hostState: () => Promise<unknown>;
   readonly close: () => void;
 }
 
@@ -36,7 +35,7 @@ export function startQueued(start: Omit<ClusterStart, "kind">): QueuedSession {
     command: (line, edited) => void queue.push(() => host.receive({ kind: "command", line, edited })),
     moment: (options) => ask(() => host.queries.moment(options)),
     recording: () => ask(host.queries.recording),
-    work: () => ask(host.queries.work),
+    hostState: () => ask(host.queries.hostState),
     close: () => {},
   };
 }

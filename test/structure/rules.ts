@@ -1,5 +1,6 @@
 // The rules of docs/contributing/architecture.md and style.md, each as a function from the files to its violations.
 import { posix } from "node:path";
+import { exportsOfKinds, isInCore, knowledgeOfKinds } from "./core-boundary.ts";
 import { DIRECTORY_LAYERS, findLayer } from "./directory-layers.ts";
 import { LAYERS, mayImport, moduleOf } from "./layers.ts";
 import { codeOf, importsOf, isCode, isTest, type SourceFile } from "./tree.ts";
@@ -61,6 +62,14 @@ function isTableOfCalls({ path, text }: SourceFile, to: string): boolean {
   return path === "src/runtime/client/engine-worker.ts" && to === "src/worker/handlers.ts" && isOnlyType;
 }
 
+/** The grader, the runtime and the level code know no drill, shop, exam or incident. */
+export const coreKnowsNoKind: Rule = (files) => {
+  const kindExports = exportsOfKinds(files);
+  return sources(files)
+    .filter(isInCore)
+    .flatMap((file) => knowledgeOfKinds(file, kindExports).map((found) => `${file.path}: the core ${found}`));
+};
+
 /** The logic of a move must run without a page, as it does in the tests. */
 export const noReactInModel: Rule = (files) =>
   sources(files)
@@ -95,6 +104,8 @@ function mayUse(home: string, path: string, to: string): boolean {
 const entryPoints: Readonly<Record<string, string>> = {
   "@workbook/labs/format": "src/lab-files/chapters.ts",
   "@workbook/labs/complete-line": "src/cli/submission/split-script.ts",
+  "@workbook/labs/generated-ids": "src/runtime/protocol/moment.ts",
+  "@workbook/engine/fault-fields": "src/runtime/protocol/input-shape.ts",
   "@workbook/engine/edit-distance": "src/cli/input/closest-match.ts",
   "@workbook/engine/go-regexp": "src/cli/kubectl/http-proxy.ts",
   "@workbook/engine/kubectl": "src/cli/kubectl/run-kubectl.ts",

@@ -71,6 +71,13 @@ const cases: readonly Case[] = [
     bad: [file("labs/grading/a.ts", `import type { B } from "../kinds/quiz/b.ts";`)],
     complaint: "labs/grading/a.ts: labs/grading may not import labs/kinds/quiz",
   },
+  knowsKind("labs/grading/a.ts", `const isLarge = id === "drill/rollout";`, "names drill"),
+  knowsKind("labs/model/a.ts", "interface Lab { shopHealth: number }", "names shopHealth"),
+  knowsKind("src/runtime/storage/exam-store.ts", "", "names exam"),
+  knowsKind("src/workbench/worker/a.ts", "const IS_INCIDENT = true;", "names IS_INCIDENT"),
+  knowsKind("src/features/lab/level/a.tsx", `import "../../../kinds/new/a.ts";`, "imports src/kinds/new/a.ts"),
+  knowsKind("src/features/lab/model/loop/a.ts", `import { type Span, a } from "@workbook/labs";`, "imports Span"),
+  knowsKind("src/runtime/simulation/a.ts", `lab.id.startsWith("contest/");`, "tests the prefix of an id"),
   {
     says: "a new directory is entered in the table first",
     rule: rules.followLayers,
@@ -260,6 +267,12 @@ const cases: readonly Case[] = [
     complaint: "engine/api/tsconfig.json: references , the table says foundations/kernel",
   },
 ];
+
+function knowsKind(path: string, text: string, found: string): Case {
+  const face = file("labs/index.ts", `export { type RequestSpan as Span } from "./kinds/incidents/spans.ts";`);
+  const complaint = `${path}: the core ${found}`;
+  return { says: `the core never ${found}`, rule: rules.coreKnowsNoKind, bad: [face, file(path, text)], complaint };
+}
 
 function impure(text: string): Case {
   const bad = [file("engine/foundations/kernel/a.ts", `\n${text}\n`)];

@@ -4,8 +4,8 @@ import { advance, exec, type Fault, inject, objectsIn, type ShopCustomers, shopH
 import { shopHistoryOf, type World, writeFile } from "@workbook/engine";
 import { beforeAll, expect, test } from "vitest";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
-import { shopCondition } from "../../labs/checks/shop.ts";
-import type { ShopLimits } from "../../labs/model/spec.ts";
+import { shopCondition } from "../../labs/format/shop/condition.ts";
+import type { ShopLimits } from "../../labs/format/spec.ts";
 import { top } from "../structure/tree.ts";
 import { ACCOUNTANT, openShop, run } from "./reference-shop.ts";
 

@@ -1,7 +1,7 @@
 // Checks that the ticket of an incident with a gauge tells the truth.
 import type { World } from "@workbook/engine";
 import type { Incident } from "../../labs/kinds/incidents/incident.ts";
-import type { Gauge } from "../../labs/model/gauge.ts";
+import type { Gauge } from "../../labs/kinds/incidents/gauge.ts";
 
 type Reading = Gauge["readings"][number];
 

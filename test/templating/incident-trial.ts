@@ -2,12 +2,13 @@
 import { exec, inject, notSimulatedSince, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
-import { assemble, type Generated, validateGeneratedLab } from "../../labs/templating/assemble.ts";
+import { assembleIncident } from "../../labs/kinds/incidents/traits.ts";
+import { type Generated, validateGeneratedLab } from "../../labs/templating/assemble.ts";
 import { type NumberedFile, numberedFiles } from "../../labs/templating/data-files.ts";
 import { readCause } from "../../labs/kinds/incidents/catalog.ts";
 import { generate } from "../../labs/catalog/generate.ts";
 import { type TrialSubmission, attemptsOf, type AttemptResult, gradeAttempt } from "../../labs/templating/trial.ts";
-import { runSetUpLine } from "../../labs/grading/set-up-line.ts";
+import { runSetUpLine } from "../../labs/kinds/incidents/set-up-line.ts";
 import { bootLab } from "../../labs/grading/stage.ts";
 import { SLOW_MILLIS } from "../../labs/kinds/incidents/request-spans.ts";
 import { type Incident, isIncident, repairOf } from "../../labs/kinds/incidents/incident.ts";
@@ -58,7 +59,7 @@ export function withoutRestart(incident: Incident): Generated {
 function withChecks({ source, code }: Incident, ids: readonly string[]): Generated {
   const checks = Object.fromEntries(Object.entries(code.checks ?? {}).filter(([id]) => ids.includes(id)));
   const selected = source.spec.checks.filter(({ id }) => id in checks);
-  return assemble(
+  return assembleIncident(
     { ...source, spec: { ...source.spec, checks: selected, prerequisites: {}, diagnoses: [] } },
     { checks },
   );

@@ -1,7 +1,7 @@
 // Reports and delivery by Flux. shapes.slow.test.ts tries the solution of each cause that needs a report.
 import { exec, objectsIn, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
-import { manifestsIn } from "../../labs/grading/export-manifests.ts";
+import { manifestsIn } from "../../labs/kinds/incidents/team/export-manifests.ts";
 import { grade } from "../../labs/grading/grade.ts";
 import { readCause } from "../../labs/kinds/incidents/catalog.ts";
 import { latestGeneration } from "../../labs/kinds/incidents/generation.ts";

@@ -2,8 +2,8 @@
 import { containerLogs, objectsIn, podStatusCell, type Stored, trafficOf, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../checks/goals.ts";
 import { ruleFailure } from "../../checks/objects.ts";
-import { shopCondition } from "../../checks/shop.ts";
-import type { ShopLimits } from "../../model/spec.ts";
+import { shopCondition } from "../../format/shop/condition.ts";
+import type { ShopLimits } from "../../format/spec.ts";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import type { Failure } from "../../model/lab.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";

@@ -1,10 +1,9 @@
 // Judges a single answer, such as one cell of a prediction table.
 import type { Cell } from "../../model/lab.ts";
-import { type CellQuestion, EITHER, NOT_SURE } from "../../model/prediction.ts";
+import { type CellQuestion, EITHER, NOT_SURE, type Tolerance } from "../../model/prediction.ts";
 import { acceptedValues, idIn, isMissing, misconceptionOf, answerExcerpt } from "../../model/answer.ts";
 import { plainText } from "../../model/plain-text.ts";
 import { quantityOf, shownQuantity } from "../../model/quantity.ts";
-import type { Tolerance } from "../../model/spec.ts";
 
 /** A wrong answer and the belief that leads to it. */
 export interface CellBelief {

@@ -11,7 +11,7 @@ import {
   answerExcerpt,
 } from "../../model/answer.ts";
 import { phrase } from "../../model/phrase.ts";
-import type { OrderedPair } from "../../model/spec.ts";
+import type { OrderedPair } from "../../model/prediction.ts";
 
 /** A misconception that a learner shows by reversing `pair`. */
 export interface OrderBelief {

@@ -1,5 +1,5 @@
 import type { Evaluator, Evidence, Judgement } from "../../model/lab.ts";
-import { EITHER, type Unit } from "../../model/prediction.ts";
+import { EITHER, type Unit, type Tolerance } from "../../model/prediction.ts";
 import {
   acceptedValues,
   type AnswerCheckOptions,
@@ -13,7 +13,6 @@ import {
   answerExcerpt,
 } from "../../model/answer.ts";
 import { isWithin } from "./cell.ts";
-import type { Tolerance } from "../../model/spec.ts";
 import { quantityOf, shownQuantity } from "../../model/quantity.ts";
 import { phrase } from "../../model/phrase.ts";
 

@@ -1,5 +1,12 @@
 import type { Cell, Evaluator, Evidence, Judgement } from "../../model/lab.ts";
-import { type CellQuestion, isGiven, isMatrix, NOT_SURE, type Prediction } from "../../model/prediction.ts";
+import {
+  type CellQuestion,
+  isGiven,
+  isMatrix,
+  NOT_SURE,
+  type Prediction,
+  type Tolerance,
+} from "../../model/prediction.ts";
 import {
   type AnswerCheckOptions,
   answerTo,
@@ -12,7 +19,6 @@ import {
   answerExcerpt,
 } from "../../model/answer.ts";
 import { type CellBelief, judgeCell } from "./cell.ts";
-import type { Tolerance } from "../../model/spec.ts";
 import { judgeCells } from "./judge-cells.ts";
 import { phrase } from "../../model/phrase.ts";
 

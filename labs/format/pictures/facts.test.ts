@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import { validateLabText } from "../text.ts";
 import { validatePicture } from "../validation/validate-picture.ts";
 

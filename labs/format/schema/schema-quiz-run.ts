@@ -3,7 +3,7 @@ import type { Schema } from "./json-schema.ts";
 import { condition } from "./schema-condition.ts";
 import { ANY, byName, either, exactlyOne, integer, labels, list, mapping, text, texts } from "./schema-parts.ts";
 import { CLUSTER, STEPS } from "./schema.ts";
-import { SUBJECTS } from "../../model/spec.ts";
+import { SUBJECTS } from "../spec.ts";
 
 const picture = (description: string): Schema => ({ ...byName(description, ANY), required: ["view"] });
 

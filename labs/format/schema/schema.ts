@@ -7,7 +7,7 @@ import { ANY, byName, choice, either, exactlyOne, flag, labels, list, mapping, n
 import { oneOrMore, text, texts, integer } from "./schema-parts.ts";
 import { customers, yearLimits } from "./schema-shop.ts";
 import * as base from "./schema-base.ts";
-import { FAULT_KINDS, SUBJECTS } from "../../model/spec.ts";
+import { FAULT_KINDS, SUBJECTS } from "../spec.ts";
 import { level, levelWords } from "./schema-level.ts";
 
 /** Fields of the engine's `Topology` or `NodeSpec`, whose values the engine checks when the cluster boots. */

@@ -2,7 +2,7 @@
 import { isBelow } from "../../model/project.ts";
 import { omitUndefined } from "../omit-undefined.ts";
 import type { LabSource } from "../source.ts";
-import type { CheckSpec, DaySpec, LabSpec } from "../../model/spec.ts";
+import type { CheckSpec, DaySpec, LabSpec } from "../spec.ts";
 import type { DefinedDay, StageDefinition } from "./stage-definition.ts";
 import type { LabText } from "../text.ts";
 

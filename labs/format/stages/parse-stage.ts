@@ -3,7 +3,7 @@ import { isBelow, SAVED } from "../../model/project.ts";
 import { inherit, type Inherited, inheritText } from "./inherit.ts";
 import { TEXT_SCHEMA } from "../schema/schema.ts";
 import { type LabFieldError, type LabProblem, type LabSource, TEXT_FILE } from "../source.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import { daysToPlay } from "./stage-definition.ts";
 import { type LabText, messageIdsOf, validateLabText } from "../text.ts";
 import { labFormatText } from "../text/catalog.ts";

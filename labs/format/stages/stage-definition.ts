@@ -2,7 +2,7 @@
 import type { LabPicture } from "../../model/lab-picture.ts";
 import type { Stage } from "../../model/project.ts";
 import { omitUndefined } from "../omit-undefined.ts";
-import type { DaySpec, LabSpec } from "../../model/spec.ts";
+import type { DaySpec, LabSpec } from "../spec.ts";
 
 /** It goes with a `LabSpec` that has the inherited settings and the checks of all stages, each with its `day`. */
 export interface StageDefinition extends Stage {

@@ -1,6 +1,6 @@
 // Derives a project's year from the bad days of a stage.
-import { YEAR_MEASURES, type YearDay, type YearMeasure, type YearPlan } from "../../model/year.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import { YEAR_MEASURES, type YearDay, type YearMeasure, type YearPlan } from "./year.ts";
+import type { LabSpec } from "../spec.ts";
 import { daysToPlay, specOfDay, type StageDefinition } from "./stage-definition.ts";
 
 /** Undefined if no day has customers or traffic, because there would be nothing to measure. */

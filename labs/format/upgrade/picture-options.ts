@@ -1,7 +1,7 @@
 // Converts the options with which a picture hid details before it could have `facts`. No drawing knows them.
 import type { LabPicture, PictureFact } from "../../model/lab-picture.ts";
 import type { FileTexts } from "../../model/project.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import { PICTURE_FORMATS } from "../pictures/formats.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { FAULT_KINDS } from "../../model/spec.ts";
+import { FAULT_KINDS } from "../spec.ts";
 import type { Schema } from "../schema/json-schema.ts";
 import * as base from "../schema/schema-base.ts";
 import { choice, exactlyOne, flag, integer, list, mapping, matching, seconds, text } from "../schema/schema-parts.ts";

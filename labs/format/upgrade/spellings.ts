@@ -1,8 +1,8 @@
 // Converts the older spellings in a lab or a teacher's quiz that fits its schema. No code that builds or grades one knows them.
 import type { Fault } from "@workbook/engine";
 import { mapStrings } from "../../model/map-strings.ts";
-import type { QuestionRun } from "../../model/question-run.ts";
-import type { Cases, DaySpec, FaultSpec, LabSpec, RunSpec, StepSpec } from "../../model/spec.ts";
+import type { QuestionRun } from "../question-run.ts";
+import type { Cases, DaySpec, FaultSpec, LabSpec, RunSpec, StepSpec } from "../spec.ts";
 import { substitute, type Variables } from "../../scenario/placeholders.ts";
 import { valuesOfCases } from "../each.ts";
 import type { ItemSpec } from "../quiz.ts";

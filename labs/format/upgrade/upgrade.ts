@@ -1,6 +1,6 @@
 // A teacher's lab is stored data. This reads `lab.yaml` in any of its released forms, and gives it in today's.
 import type { Lab } from "../../model/lab.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import { LAB_SCHEMA_V2 } from "../schema/schema.ts";
 import type { LabFieldError, LabProblem, LabSource } from "../source.ts";
 import type { LabText } from "../text.ts";

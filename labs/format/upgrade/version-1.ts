@@ -1,6 +1,6 @@
 // `workbook.lab/v1` has its texts in `lab.yaml`, and other defaults. It is read as a lab of version 2 that spells them out.
 import type { Lab } from "../../model/lab.ts";
-import type { CheckSpec, ClusterSettings, ConditionSpec, LabSpec } from "../../model/spec.ts";
+import type { CheckSpec, ClusterSettings, ConditionSpec, LabSpec } from "../spec.ts";
 import type { LabText } from "../text.ts";
 import { omitUndefined } from "../omit-undefined.ts";
 import type { OlderFault } from "./spellings.ts";

@@ -1,5 +1,5 @@
 import type { Prediction } from "../../model/prediction.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import shared from "../../text/en.json" with { type: "json" };
 import type { Message } from "../../text/words.ts";
 import type { LabFieldError } from "../source.ts";

@@ -1,5 +1,5 @@
 import { parseYaml } from "@workbook/engine";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import type { LabFieldError, LabSource, YamlFieldPath } from "../source.ts";
 import { labFormatText } from "../text/catalog.ts";
 import { errorIf } from "../yaml-file.ts";

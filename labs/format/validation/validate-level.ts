@@ -1,6 +1,6 @@
 // The mistakes in a lab's `level` that its schema cannot express.
 import { type Beginning, commentNamesIn, type LevelClick, type LevelWords } from "../../model/level.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import { isComparisonList } from "../../scenario/comparisons.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
 import { labFormatText } from "../text/catalog.ts";

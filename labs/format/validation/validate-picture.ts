@@ -7,7 +7,7 @@ import { clientNamesOf } from "../cluster.ts";
 import { validateSchema } from "../schema/json-schema.ts";
 import { choice, mapping } from "../schema/schema-parts.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 
 /** The schema of `lab.yaml` allows any option, because each drawing has its own. */
 export function validatePicture(spec: LabSpec): readonly LabFieldError[] {

@@ -2,7 +2,7 @@ import type { Prediction } from "../../model/prediction.ts";
 import { areRelated, pathsOf } from "../../model/run.ts";
 import { buildRuns } from "../runs.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
-import { type CheckSpec, type LabSpec, QUESTION_FIELDS } from "../../model/spec.ts";
+import { type CheckSpec, type LabSpec, QUESTION_FIELDS } from "../spec.ts";
 import { requireOneOf, errorIf } from "../yaml-file.ts";
 import { labFormatText } from "../text/catalog.ts";
 

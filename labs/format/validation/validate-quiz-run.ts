@@ -1,13 +1,13 @@
 // The mistakes in a question's run that its schema cannot express.
 import { objectsOf } from "../manifest-objects.ts";
-import { faultyFileOf, type QuestionRun, type Task } from "../../model/question-run.ts";
+import { faultyFileOf, type QuestionRun, type Task } from "../question-run.ts";
 import { variablesIn } from "../../scenario/placeholders.ts";
 import { forEachCase } from "../each.ts";
 import { validateSchema } from "../schema/json-schema.ts";
 import { CLUSTER } from "../schema/schema.ts";
 import { patternProblem } from "../pattern.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../spec.ts";
 import { labFormatText } from "../text/catalog.ts";
 import { validateCluster, validateCondition, validateStep } from "./validate.ts";
 import { errorIf, requireOneOf } from "../yaml-file.ts";

@@ -1,4 +1,4 @@
-import type { ConditionSpec, LabSpec, ReadSpec } from "../../model/spec.ts";
+import type { ConditionSpec, LabSpec, ReadSpec } from "../spec.ts";
 import { resourceNamed } from "../cluster.ts";
 import { patternProblem } from "../pattern.ts";
 import { NAMED_SOURCES } from "../read-sources.ts";

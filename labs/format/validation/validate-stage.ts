@@ -3,7 +3,7 @@
 import { SAVED } from "../../model/project.ts";
 import { type Inherited, nameOf, topLevelDay } from "../stages/inherit.ts";
 import type { LabFieldError, LabSource, YamlFieldPath } from "../source.ts";
-import type { DaySpec, LabSpec } from "../../model/spec.ts";
+import type { DaySpec, LabSpec } from "../spec.ts";
 import { daysToPlay, type DefinedDay, specOfDay } from "../stages/stage-definition.ts";
 import { labFormatText } from "../text/catalog.ts";
 import { validateLabSpec } from "./validate.ts";

@@ -7,16 +7,8 @@ import { patternProblem } from "../pattern.ts";
 import { expandStep, OBSERVATION_VARIABLES } from "../runs.ts";
 import { STEPS } from "../schema/schema.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
-import type {
-  CheckSpec,
-  ConditionSpec,
-  FaultSpec,
-  LabSpec,
-  ObservationSpec,
-  StepSpec,
-  WaitSpec,
-} from "../../model/spec.ts";
-import { SUBJECTS, CLUSTER_VARIABLES } from "../../model/spec.ts";
+import type { CheckSpec, ConditionSpec, FaultSpec, LabSpec, ObservationSpec, StepSpec, WaitSpec } from "../spec.ts";
+import { SUBJECTS, CLUSTER_VARIABLES } from "../spec.ts";
 import { validateLevel } from "./validate-level.ts";
 import { validatePicture } from "./validate-picture.ts";
 import { validateQuestions } from "./validate-questions.ts";

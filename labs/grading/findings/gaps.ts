@@ -12,7 +12,7 @@ import { type Grading, isPrediction } from "../grading-state.ts";
 import { isUnrelatedField } from "./ignored-fields.ts";
 import { shortenToLine } from "./notes.ts";
 import { outcomeOf } from "../outcome.ts";
-import { indirectOmissions, isQuestion, isUnusedRead, usedOmissions } from "../questions.ts";
+import { indirectOmissions, isUnusedRead, usedOmissions } from "../questions.ts";
 import type { ScheduleContext } from "../schedule.ts";
 import { killIdleProcesses, stage, starterOf } from "../stage.ts";
 
@@ -37,9 +37,8 @@ export function gapsOf(
   );
   const checks = lab.checks.filter((check) => failed.some(({ id }) => id === check.id));
   const isIrrelevant = (gap: NotSimulated): boolean =>
-    lab.id.startsWith("incident/")
-      ? isQuestion(gap, submission.commands)
-      : checks.length > 0 && isUnusedRead(gap, submission.commands) && checks.every(ignoresReads);
+    lab.traits?.isIrrelevantGap?.(gap, submission.commands) ??
+    (checks.length > 0 && isUnusedRead(gap, submission.commands) && checks.every(ignoresReads));
   const recorded = [...notSimulatedSince(start, before), ...runs.flatMap((run) => run.notSimulated)];
   const omissions = failed.length === 0 ? [] : omissionsSince(start, before);
   const used = checks.some(readsOutput) ? omissions.map(({ gap }) => gap) : usedOmissions(omissions);

@@ -1,21 +1,15 @@
 // A check that counts failed requests often decides long after they failed, when the cluster has recovered and shows
-// nothing. This finds the outage that it is about: a period in which requests failed or receipts were lost.
-import { advance, type Millis, shopHistoryOf, view } from "@workbook/engine";
-import type { Evidence } from "../../model/lab.ts";
+// nothing. This finds the outage that it is about: a period in which requests failed, or that the lab itself names.
+import { advance, type Millis, view } from "@workbook/engine";
+import type { Evidence, Outage } from "../../model/lab.ts";
 import { keyframesOf } from "../../scenario/recording.ts";
 import { decisionOf } from "../decision.ts";
 import type { ScheduleRun } from "../schedule.ts";
 
 /** An outage is over once no request has failed for this long. */
 const CALM_MILLIS = 2000;
-const SAMPLE_MILLIS = 100;
-/** A receipt is lost with its Pod, which can be inspected only before that. */
-const BEFORE_LOSS_MILLIS = 1000;
-
-interface Outage {
-  readonly from: Millis;
-  readonly to: Millis;
-}
+/** A run that ended this long before an outage has none of it. */
+const MARGIN_MILLIS = 100;
 
 /** A time in the outage that made the run's first check fail. Undefined unless that outage is over at `failedAt`. */
 export function earlierHarmOf(run: ScheduleRun, failedAt: Millis): Millis | undefined {
@@ -37,7 +31,7 @@ export function earlierHarmOf(run: ScheduleRun, failedAt: Millis): Millis | unde
   const reason = reasonIn(run, evidence);
   if (reason === undefined) return undefined;
   const deciding = past.find(({ to }) => reasonIfOverAt(to + CALM_MILLIS) === reason);
-  if (deciding === undefined || reasonIfOverAt(deciding.from - SAMPLE_MILLIS) === reason) return undefined;
+  if (deciding === undefined || reasonIfOverAt(deciding.from - MARGIN_MILLIS) === reason) return undefined;
   return deciding.from;
 }
 
@@ -57,23 +51,12 @@ function outagesIn(evidence: Evidence): readonly Outage[] {
       .filter(({ failed }) => failed > 0)
       .map(({ from, to }) => ({ from: Math.max(from, firstFailureAt), to: Math.min(to, lastFailureAt) })),
   );
+  const others = evidence.lab.findOutages?.(evidence) ?? [];
   const outages: Outage[] = [];
-  for (const next of [...visits, ...shopOutagesIn(evidence)].toSorted((one, other) => one.from - other.from)) {
+  for (const next of [...visits, ...others].toSorted((one, other) => one.from - other.from)) {
     const last = outages.at(-1);
     if (last === undefined || next.from > last.to + CALM_MILLIS) outages.push(next);
     else outages[outages.length - 1] = { from: last.from, to: Math.max(last.to, next.to) };
   }
   return outages.filter(({ from }) => from >= evidence.forkedAt);
-}
-
-function shopOutagesIn({ world, forkedAt, lines }: Evidence): readonly Outage[] {
-  const samples = shopHistoryOf(world, { since: forkedAt, stepMillis: SAMPLE_MILLIS });
-  const deletions = lines.filter(({ reason, object }) => reason === "ObjectDeleted" && object?.kind === "Pod");
-  return samples.flatMap(({ at, requests, receipts }, index) => {
-    const before = samples[index - 1]?.receipts ?? receipts;
-    if (receipts.lost <= before.lost) return requests.failed > 0 ? [{ from: at, to: at }] : [];
-    // The loss is counted only when the receipt was due.
-    const lostAt = deletions.findLast((line) => line.at <= at)?.at ?? at;
-    return [{ from: lostAt - BEFORE_LOSS_MILLIS, to: at }];
-  });
 }

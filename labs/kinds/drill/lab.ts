@@ -35,6 +35,7 @@ export function drillLab(subject: Subject, id: DrillId): Lab {
     id: `drill/${id}`,
     version: 1,
     kind: "fault injection",
+    traits: { mayBeLarge: true },
     claims: [],
     cluster: clusterFor(subject),
     isGradedWhole: true,

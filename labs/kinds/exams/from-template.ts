@@ -1,7 +1,7 @@
 // Turns a template and a seed into the source of a lab.
 import { isList, resourceNamed, topologyOf } from "../../format/cluster.ts";
 import { splitCommands } from "../../format/edits.ts";
-import type { CheckSpec, ClusterSettings, ConditionSpec, LabSpec } from "../../model/spec.ts";
+import type { CheckSpec, ClusterSettings, ConditionSpec, LabSpec } from "../../format/spec.ts";
 import type { LabText } from "../../format/text.ts";
 import type { GeneratedSource } from "../../templating/assemble.ts";
 import type { Template, TemplateText, Variation } from "./template.ts";

@@ -7,7 +7,7 @@ import { seededRandom } from "../../model/fingerprint.ts";
 import { substitute } from "../../scenario/placeholders.ts";
 import { INCIDENT, incidentTask } from "./from-incident.ts";
 import { sourceOf } from "./from-template.ts";
-import { explain } from "../../checks/explain-failure.ts";
+import { explain } from "../../format/explain-failure.ts";
 import { commonVariables, readTemplate, readTemplateText, type Template, templateFiles } from "./template.ts";
 
 export interface Task extends Generated, Pick<Template, "covers" | "chapter"> {
@@ -60,5 +60,8 @@ function withExamHost({ source, lab, words, covers, chapter, explanation, templa
   const checks = lab.checks.map((check) => (check.isInvariant === true ? { ...check, points: 0 } : check));
   const cluster = { ...lab.cluster, hostname: host };
   const standing = [...(lab.standing ?? []), "exit", "history -c"];
-  return { source, words, covers, chapter, explanation, template, host, lab: { ...lab, checks, cluster, standing } };
+  // A task that is made from an incident keeps only the way in which that is set up.
+  const traits = { isTimed: true, isUnaided: true, runSetUpLine: lab.traits?.runSetUpLine } as const;
+  const hosted = { ...lab, checks, cluster, standing, traits };
+  return { source, words, covers, chapter, explanation, template, host, lab: hosted };
 }

@@ -2,7 +2,7 @@
 // To check that a log is followed, write new lines and expect each once. To check for something that a candidate may
 // remove afterwards, such as a backup, read the trace (`events`).
 import { ANY, byName, list, mapping, matching, text, texts, integer } from "../../format/schema/schema-parts.ts";
-import type { LabSpec } from "../../model/spec.ts";
+import type { LabSpec } from "../../format/spec.ts";
 import { type DataFiles, type NumberedFile, numberedFiles, readData } from "../../templating/data-files.ts";
 import { VARIABLES_SCHEMA, type VariableSpecs } from "../../templating/variables.ts";
 

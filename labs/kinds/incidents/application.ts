@@ -2,7 +2,7 @@
 // the checks need.
 import { applyMergePatch, type KubernetesObject, type TrafficSpec } from "@workbook/engine";
 import { mapping, text, texts, integer } from "../../format/schema/schema-parts.ts";
-import type { ClusterSettings } from "../../model/spec.ts";
+import type { ClusterSettings } from "../../format/spec.ts";
 import type { RequestResult } from "./catalog.ts";
 import { type Flow, readPart } from "./parts.ts";
 import { readShape, type Shape } from "./shape.ts";

@@ -1,6 +1,7 @@
 // An assignment entry that gives each learner a different incident. Its code fixes the catalog from which they are
 // drawn.
-import { assemble, type Generated } from "../../templating/assemble.ts";
+import type { Generated } from "../../templating/assemble.ts";
+import { assembleIncident } from "./traits.ts";
 import { encodeLabCode } from "../../templating/code.ts";
 import { type DataSource, numberedFiles } from "../../templating/data-files.ts";
 import { seededRandom } from "../../model/fingerprint.ts";
@@ -54,5 +55,5 @@ export function generateIncident(id: string, numbers: readonly number[], source:
   const { source: lab, code } = incidentOf(files, id, sample);
   // The sample's shape may not be the learner's, so the checks get their general titles.
   const { assigned, checks } = readSharedText(files);
-  return assemble({ ...lab, ...assigned, text: { ...lab.text, checks, hints: [] } }, code);
+  return assembleIncident({ ...lab, ...assigned, text: { ...lab.text, checks, hints: [] } }, code);
 }

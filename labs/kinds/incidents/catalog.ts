@@ -1,7 +1,7 @@
 // The data of incidents: causes, distractions, and what all incidents share.
 import { ANY, byName, choice, flag, list, mapping, text, texts, integer } from "../../format/schema/schema-parts.ts";
 import type { Schema } from "../../format/schema/json-schema.ts";
-import type { ConditionSpec } from "../../model/spec.ts";
+import type { ConditionSpec } from "../../format/spec.ts";
 import type { LabText } from "../../format/text.ts";
 import type { Permissions } from "../../model/permissions.ts";
 import { dataError, type DataFiles, type NumberedFile, numberedFiles, readData } from "../../templating/data-files.ts";

@@ -1,10 +1,12 @@
 // Makes the lab of an incident: an application, the earlier changes, and the ticket.
+import type { World } from "@workbook/engine";
 import { resourceNamed } from "../../format/cluster.ts";
-import type { ConditionSpec, LabSpec } from "../../model/spec.ts";
-import { assemble, type Generated } from "../../templating/assemble.ts";
+import type { ConditionSpec, LabSpec } from "../../format/spec.ts";
+import type { Generated } from "../../templating/assemble.ts";
 import type { DataFiles } from "../../templating/data-files.ts";
 import type { Lab } from "../../model/lab.ts";
 import type { LabCode } from "../../model/lab-code.ts";
+import type { LabHistory } from "../../model/traits.ts";
 import { substitute } from "../../scenario/placeholders.ts";
 import type { Application } from "./application.ts";
 import { type CheckId, CHECKS, readTexts, type SharedText, type WrongFix } from "./catalog.ts";
@@ -12,7 +14,9 @@ import type { Cause, Change } from "./change.ts";
 import { checksOf, type NamedFix } from "./checks.ts";
 import { hasPast, isRevised } from "./generation.ts";
 import { historyOf } from "./history.ts";
-import { liveMapOf } from "./live-map.ts";
+import { customersOf } from "./customers.ts";
+import type { Gauge } from "./gauge.ts";
+import { type LiveMap, liveMapOf } from "./live-map.ts";
 import { measureOf } from "./measures/register.ts";
 import { onCallTicket, symptomOf } from "./on-call.ts";
 import type { IncidentPlan } from "./plan.ts";
@@ -21,16 +25,25 @@ import { hasTeam } from "./team/catalog.ts";
 import { withDelivery } from "./team/delivery.ts";
 import { withReportFunction } from "./team/report.ts";
 import { teamParagraphs, withTeamTexts } from "./team/words.ts";
+import { assembleIncident, type IncidentMonitor } from "./traits.ts";
 
 export interface Incident extends Generated {
+  readonly lab: IncidentLab;
   readonly plan: IncidentPlan;
   readonly application: Application;
   readonly symptom: string;
   readonly causes: readonly Cause[];
   readonly changes: readonly Change[];
   readonly fixes: readonly NamedFix[];
-  /** The checks, with which `assemble` makes the same lab from an edited `source`. */
+  /** The checks, with which `assembleIncident` makes the same lab from an edited `source`. */
   readonly code: LabCode;
+}
+
+interface IncidentLab extends Lab {
+  /** If its health is not measured by requests: the history of its measure. Times count from `origin`. */
+  readonly gauge?: (world: World, origin: number) => Gauge;
+  /** The present state of what the commands since `start` have looked at. */
+  readonly liveMap: (start: World, world: World) => LiveMap;
 }
 
 export function isIncident(generated: Generated): generated is Incident {
@@ -93,16 +106,26 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
     solution: { commands: repairOf(causes) },
     cases: casesOf(causes, application.delivery === undefined ? fixes : []),
   };
-  const generated = assemble(source, code);
+  const generated = assembleIncident(source, code);
+  const lab = withMonitor(generated.lab, application);
+  return { ...generated, lab, plan, application, symptom, causes, changes, fixes, code };
+}
+
+function withMonitor(assembled: Lab, application: Application): IncidentLab {
   const { gaugeOf } = measureOf(application);
-  const lab: Lab = {
-    ...generated.lab,
+  const monitor = (history: LabHistory): IncidentMonitor => ({
+    customers: customersOf(history, lab.gauge?.(history.shown, history.origin)),
+    liveMap: lab.liveMap(history.start, history.shown),
+  });
+  const lab: IncidentLab = {
+    ...assembled,
     // Many clues are the last lines of the front end's log.
     omitsProbeLogs: true,
+    traits: { ...assembled.traits, monitor },
     liveMap: (start, world) => liveMapOf(application, start, world),
     ...(gaugeOf && { gauge: (world, origin) => gaugeOf(application, world, origin) }),
   };
-  return { ...generated, lab, plan, application, symptom, causes, changes, fixes, code };
+  return lab;
 }
 
 function simplificationsOf(

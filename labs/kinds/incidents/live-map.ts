@@ -1,13 +1,20 @@
 // The live state of the parts that the learner has looked at, and of no others, so the map gives nothing away. It goes by
 // the requests and the output of commands, so aliases and scripts count too, and a rewind forgets what came later.
 import { containerLogs, objectsIn, outcomeOf, requestsSince, trafficOf, type World } from "@workbook/engine";
-import type { LiveMap } from "../../model/live-map.ts";
 import type { Application } from "./application.ts";
 import { type Diagram, diagramOf } from "./postmortem/diagram.ts";
 import { failingCallsIn } from "./postmortem/failing-calls.ts";
 import { locatorOf } from "./postmortem/locate.ts";
 import { podStatesOf } from "./postmortem/observe.ts";
 import { SLOW_MILLIS } from "./request-spans.ts";
+
+/** What the diagram in an incident's ticket shows of the running cluster. The keys are the diagram's parts. */
+export interface LiveMap {
+  /** The Pods of each tier that the learner has looked at, oldest first. */
+  readonly pods: Readonly<Record<string, readonly ("ready" | "unready" | "pending" | "failing")[]>>;
+  /** The wire to each part whose caller's log the learner has read, if that log says how the latest call went. */
+  readonly wires: Readonly<Record<string, "passed" | "slow" | "broken">>;
+}
 
 type Tier = Diagram["tiers"][number];
 

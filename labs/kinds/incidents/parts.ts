@@ -1,7 +1,7 @@
 // The parts that applications are made of. Each is an entry of parts.yaml, or a file in `parts`.
 import type { KubernetesObject } from "@workbook/engine";
 import { ANY, byName, list, mapping, text, texts } from "../../format/schema/schema-parts.ts";
-import type { ClusterSettings } from "../../model/spec.ts";
+import type { ClusterSettings } from "../../format/spec.ts";
 import { type DataFiles, readData } from "../../templating/data-files.ts";
 import { VARIABLES_SCHEMA, type VariableSpecs } from "../../templating/variables.ts";
 

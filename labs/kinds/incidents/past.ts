@@ -3,7 +3,7 @@
 // The last minutes contain the distractions and the start of the symptom, and the customers' statistics cover only
 // them. For the skipped time, Prometheus repeats each tier's last successful response.
 import type { QuietOrders } from "@workbook/engine";
-import { customersLine, paceLine, skipLine } from "../../grading/set-up-line.ts";
+import { customersLine, paceLine, skipLine } from "./set-up-line.ts";
 import { seededRandom } from "../../model/fingerprint.ts";
 import { substitute, type Variables } from "../../scenario/placeholders.ts";
 import type { DataFiles } from "../../templating/data-files.ts";

@@ -14,7 +14,7 @@ import type { Translation } from "../../text/translation.ts";
 import { causalChain } from "./causal-chain.ts";
 import { type Cause, type Change, explanationOf } from "./change.ts";
 import { type Incident, repairOf } from "./incident.ts";
-import type { Gauge } from "../../model/gauge.ts";
+import type { Gauge } from "./gauge.ts";
 import { type PostmortemAttempt, attemptOf } from "./postmortem/attempt.ts";
 import { gaugeAttemptOf } from "./postmortem/gauge-attempt.ts";
 import { ownerFinder } from "./postmortem/owners.ts";

@@ -1,4 +1,4 @@
-// The customers' requests as a graph draws them. The worker's core has this module, so it imports no other.
+// The customers' requests as a graph draws them.
 import type { Millis } from "@workbook/engine";
 
 /** A response that takes this long is slow. A healthy one takes less than a third of it. */

@@ -5,7 +5,7 @@ import { covers, findScopeViolation, objectsWrittenByLearner } from "../../gradi
 import type { Failure, Lab } from "../../model/lab.ts";
 import type { Fact } from "../../model/phrase.ts";
 import { objectsOf } from "../../format/manifest-objects.ts";
-import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
+import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../format/question-run.ts";
 import type { WrongAnswer } from "./verdict.ts";
 
 /** The first object or field that the answer should have left alone, or the first thing that it should not have added. */

@@ -1,7 +1,7 @@
 // A symptom often goes away if the faulty probe is deleted, or if another program runs. That repairs nothing.
 import { parseYaml } from "@workbook/engine";
 import { shortImage } from "../../checks/equivalent.ts";
-import { answerOfSample, faultyFileOf, type QuestionRun } from "../../model/question-run.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun } from "../../format/question-run.ts";
 
 /** Their values and their place may change. */
 const SAFEGUARDS = ["startupProbe", "readinessProbe", "livenessProbe", "preStop", "limits", "securityContext"];

@@ -3,7 +3,7 @@
 import { type Manuals, requestsSince, accessesOf } from "@workbook/engine";
 import { withNames } from "../../format/names.ts";
 import { objectsWrittenByLearner } from "../../grading/scope.ts";
-import { answerOfSample, type QuestionRun } from "../../model/question-run.ts";
+import { answerOfSample, type QuestionRun } from "../../format/question-run.ts";
 import { commandLineOf, shorten } from "./judge-answer.ts";
 import { describeRequests } from "./sent-requests.ts";
 import { commandEntry, secondsBetween, stageQuestion } from "./transcribe.ts";

@@ -1,6 +1,6 @@
 // On the page, a repaired file that fails only on its spelling or syntax is a slip, and costs nothing.
 import { findYamlSlip, type YamlSlip } from "@workbook/engine";
-import { answerOfSample, faultyFileOf, type QuestionRun } from "../../model/question-run.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun } from "../../format/question-run.ts";
 import { isRightButForTypo } from "./typos.ts";
 
 export function isSlipInFix(run: QuestionRun, text: string): boolean {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { judgeAnswer } from "./judge-answer.ts";
 import { playQuestion } from "./play-question.ts";
-import { answerOfSample, type QuestionRun } from "../../model/question-run.ts";
+import { answerOfSample, type QuestionRun } from "../../format/question-run.ts";
 import { transcriptText } from "./transcript.ts";
 
 const FILE = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: theme }\ndata: { color: teal, size: big }\n";

@@ -20,7 +20,7 @@ import { type JudgedRun, judgeFollowUp } from "./follow-up.ts";
 import { findMatch, linePatternOf, withMarks } from "./marks.ts";
 import { judgeOnceSettled } from "./settle.ts";
 import { findSideEffect } from "./side-effects.ts";
-import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
+import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../format/question-run.ts";
 import { commandEntry, secondsBetween, stageQuestion, transcribe, type Transcribed } from "./transcribe.ts";
 import { type Transcript, transcriptText } from "./transcript.ts";
 import { findOutputProblem, gapsBehind, typeCommand, withoutOwnDefinitions } from "./typed-command.ts";

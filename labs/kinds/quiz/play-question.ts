@@ -1,7 +1,7 @@
 import { notSimulatedSince } from "@workbook/engine";
 import { applyFile, judgeAnswer } from "./judge-answer.ts";
 import { findInOrder, findMatch, withMarks } from "./marks.ts";
-import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
+import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../format/question-run.ts";
 import { quizRunText } from "./text/catalog.ts";
 import { stageQuestion, transcribe, type Transcribed } from "./transcribe.ts";
 import { transcriptText } from "./transcript.ts";

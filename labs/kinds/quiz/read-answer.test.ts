@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import shared from "../../text/en.json" with { type: "json" };
 import { formatFact } from "../../text/words.ts";
-import type { QuestionRun } from "../../model/question-run.ts";
+import type { QuestionRun } from "../../format/question-run.ts";
 import { judgeTypedAnswer } from "./read-answer.ts";
 
 const GREETING = "欢迎，请进。";

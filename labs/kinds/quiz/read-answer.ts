@@ -6,7 +6,7 @@ import { halfWidth } from "../../model/plain-text.ts";
 import { findLookalike } from "../../text/lookalikes.ts";
 import { type Phrase, phrase } from "../../model/phrase.ts";
 import { judgeAnswer, type JudgedRun } from "./judge-answer.ts";
-import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
+import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../format/question-run.ts";
 
 interface ReadAnswer extends JudgedRun {
   /** A sentence that names a look-alike character. The verdict is then that of the answer with ASCII in its place. */

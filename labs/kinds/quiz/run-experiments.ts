@@ -1,6 +1,6 @@
 import type { Experiment } from "../../model/experiment.ts";
 import { variantsOf } from "../../model/item.ts";
-import { runOf } from "../../model/question-run.ts";
+import { runOf } from "../../format/question-run.ts";
 import type { Item, Quiz } from "../../model/quiz.ts";
 import { type PlayedQuestion, playQuestion } from "./play-question.ts";
 

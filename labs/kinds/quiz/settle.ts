@@ -1,7 +1,7 @@
 // A question's steps wait as long as its reference needs. Another right answer, such as an autoscaler, may need longer.
 import { advance, type World } from "@workbook/engine";
 import type { ExecutedCommand } from "../../model/lab.ts";
-import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
+import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../format/question-run.ts";
 import { findOutOfScope } from "./answer-scope.ts";
 import { type JudgedRun, judgeFollowUp } from "./follow-up.ts";
 

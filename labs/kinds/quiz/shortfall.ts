@@ -1,6 +1,6 @@
 // Says what is still not so after a wrong answer, without giving the repair away.
-import { explain } from "../../checks/explain-failure.ts";
-import type { ConditionSpec } from "../../model/spec.ts";
+import { explain } from "../../format/explain-failure.ts";
+import type { ConditionSpec } from "../../format/spec.ts";
 import type { Fact } from "../../model/phrase.ts";
 
 export interface Shortfall {

@@ -2,7 +2,7 @@
 import { advance, parseYaml, view, type World } from "@workbook/engine";
 import { valuesAt } from "../../checks/goals.ts";
 import { objectsWrittenByLearner } from "../../grading/scope.ts";
-import { answerOfSample, faultyFileOf, type QuestionRun } from "../../model/question-run.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun } from "../../format/question-run.ts";
 import type { WrongAnswer } from "./verdict.ts";
 
 /** The cluster before any repair, and directly after each of two. */

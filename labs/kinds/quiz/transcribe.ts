@@ -2,11 +2,11 @@
 import { boot, type Fault, record, type World } from "@workbook/engine";
 import { topologyOf } from "../../format/cluster.ts";
 import { stepsOf } from "../../format/runs.ts";
-import type { StepSpec } from "../../model/spec.ts";
+import type { StepSpec } from "../../format/spec.ts";
 import { type Execution, startExecution, withSteps } from "../../scenario/execution.ts";
 import { runToEnd } from "../../scenario/runner.ts";
 import type { CommandResult } from "../../scenario/step.ts";
-import type { QuestionRun } from "../../model/question-run.ts";
+import type { QuestionRun } from "../../format/question-run.ts";
 import { quizRunText } from "./text/catalog.ts";
 import type { CommandEntry, Transcript, TranscriptEntry } from "./transcript.ts";
 

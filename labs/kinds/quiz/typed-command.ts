@@ -17,7 +17,7 @@ import { withoutOwnOutput } from "../../grading/own-output.ts";
 import { HOME } from "../../scenario/environment.ts";
 import type { CommandResult } from "../../scenario/step.ts";
 import { linePatternOf } from "./marks.ts";
-import { type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
+import { type QuestionRun, referenceAnswerOf } from "../../format/question-run.ts";
 import { describeRequests } from "./sent-requests.ts";
 import { setUpQuestion, transcribe } from "./transcribe.ts";
 import type { WrongAnswer } from "./verdict.ts";

@@ -1,6 +1,6 @@
 // Tells a mistyped word from a wrong one. A word that the question or its cluster has was meant.
 import { trace } from "@workbook/engine";
-import { answerOfSample, type QuestionRun } from "../../model/question-run.ts";
+import { answerOfSample, type QuestionRun } from "../../format/question-run.ts";
 import { judgeAnswer } from "./judge-answer.ts";
 import { stageQuestion } from "./transcribe.ts";
 import { transcriptText } from "./transcript.ts";

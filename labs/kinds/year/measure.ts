@@ -12,7 +12,8 @@
 // an alert paged the person on call.
 import { evaluateAlerts, rulesOf, samplesOf } from "@workbook/engine";
 import { type Fault, type Millis, type ShopHealth, shopHealthOf, trafficOf, type World } from "@workbook/engine";
-import type { SceneNode, Tally, YearMeasure, YearPlan, YearSample } from "../../model/year.ts";
+import type { SceneNode, Tally, YearSample } from "./samples.ts";
+import type { YearMeasure, YearPlan } from "../../format/stages/year.ts";
 import { sceneOf } from "./scene.ts";
 
 /** How many events of one measure went well, and how many did not. */

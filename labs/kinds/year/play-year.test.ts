@@ -3,7 +3,7 @@ import { buildChapter } from "../../format/build-chapter.ts";
 import { parseChapter } from "../../format/parse-chapter.ts";
 import type { Lab } from "../../model/lab.ts";
 import type { FileTexts } from "../../model/project.ts";
-import { percentOf, samplesOfDay, totalOf, type YearSample } from "../../model/year.ts";
+import { percentOf, samplesOfDay, totalOf, type YearSample } from "./samples.ts";
 import { playYear } from "./play-year.ts";
 
 const program = (name: string, container: string, port: string): string => `

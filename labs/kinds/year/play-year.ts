@@ -9,7 +9,8 @@ import { DEFAULT_ENVIRONMENT, type Environment } from "../../scenario/environmen
 import { startExecution } from "../../scenario/execution.ts";
 import { runToEnd } from "../../scenario/runner.ts";
 import { NO_COUNTS, pagesSince, readingOf, sampleOf, withPages, type YearReading } from "./measure.ts";
-import { SAMPLES_PER_DAY, type YearDay, type YearPlan, type YearSample } from "../../model/year.ts";
+import { SAMPLES_PER_DAY, type YearSample } from "./samples.ts";
+import { type YearDay, yearOf, type YearPlan } from "../../format/stages/year.ts";
 import { recover } from "./recover.ts";
 
 /** Files, with the stage that they were written for. */
@@ -34,7 +35,7 @@ export type YearStep =
 /** Yields each day when it is over. `stages` are all of the project's, in their order. */
 export function* playYear(stages: readonly Lab[], { lab: own, files }: YearFiles): Generator<YearStep, undefined> {
   const last = stages.at(-1);
-  const plan = last?.stage?.year;
+  const plan = yearOf(last?.stage);
   if (last === undefined || plan === undefined) throw new Error(`the project of ${own.id} has no year`);
   const lab = { ...withSettingsOf(own, last), files: earliestFiles(stages.slice((own.stage?.number ?? 1) - 1)) };
   const submission: Submission = { files, answers: {}, commands: [] };
@@ -56,7 +57,7 @@ export function* playYear(stages: readonly Lab[], { lab: own, files }: YearFiles
 function withSettingsOf({ setUp, standing = [], handIn, play }: Lab, last: Lab): Lab {
   return {
     ...last,
-    setUp: [...setUp, ...(last.stage?.year?.setUp ?? [])],
+    setUp: [...setUp, ...(yearOf(last.stage)?.setUp ?? [])],
     standing,
     handIn,
     isGradedWhole: true,

@@ -2,7 +2,7 @@
 import { advance, advanceWhen, exec, type Fault, inject, interrupt, outcomeOf, type World } from "@workbook/engine";
 import { stage } from "../../grading/stage.ts";
 import type { Lab, Submission } from "../../model/lab.ts";
-import type { YearDay } from "../../model/year.ts";
+import { type YearDay, yearOf } from "../../format/stages/year.ts";
 import { cordonedNodesOf, sceneOf } from "./scene.ts";
 
 interface Aftermath {
@@ -22,7 +22,7 @@ export function recover(from: World, { lab, submission, day, before, faults }: A
   const commands = Array.from({ length: from.visitors - before.visitors }, (_, index) => before.visitors + index + 1);
   const running = commands.filter((command) => outcomeOf(from, command).exitCode === undefined);
   const repaired = repairsOf(faults).reduce(inject, running.reduce(interrupt, from));
-  const namespace = lab.stage?.year?.namespaces[0] ?? "default";
+  const namespace = yearOf(lab.stage)?.namespaces[0] ?? "default";
   const lines = [...cordonedNodesOf(repaired).map((name) => `kubectl uncordon ${name}`), ...day.cleanUp];
   let world = lines.reduce((next, line) => exec(next, line).world, repaired);
   if (commands.length > 0) ({ world } = stage(lab, submission, world));

@@ -1,7 +1,7 @@
 // The nodes and the application's Pods at one moment of a year.
 // cspell:ignore bcdfghj
 import { type KubernetesObject, objectsIn, type World } from "@workbook/engine";
-import type { SceneNode } from "../../model/year.ts";
+import type { SceneNode } from "./samples.ts";
 
 interface Placed extends KubernetesObject {
   readonly spec?: {

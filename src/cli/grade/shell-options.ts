@@ -15,8 +15,8 @@ import { shellWord } from "../output/printable.ts";
 /** The options with which `workbook shell` steps into a failure. `seed` is that of the cluster. */
 export function shellOptionsOf(lab: Lab, report: Report, finding: Finding, seed: number): string | undefined {
   const isHeldOut = finding.schedule === undefined && !SCOPE_REASONS.includes(finding.reason);
-  if (isHeldOut || !canStepInto(lab.id, finding) || isPrediction(lab.checks.find(({ id }) => id === finding.id)))
-    return undefined;
+  const isOffered = lab.traits?.isUnaided !== true && canStepInto(finding);
+  if (isHeldOut || !isOffered || isPrediction(lab.checks.find(({ id }) => id === finding.id))) return undefined;
   const pairs = Object.entries(drawnOf(lab, report, finding))
     .filter(([name]) => name !== DAY)
     .map((pair) => pair.join("="));

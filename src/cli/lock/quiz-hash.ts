@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
-import { hashOf, isProduced, type Item, type Quiz } from "@workbook/labs";
+import { hashOf, isProduced, type Item, type QuestionRun, type Quiz } from "@workbook/labs";
 
 /** A fingerprint of a quiz's questions and keys. */
 export function quizHash(quiz: Quiz, hashOfItem: (item: Item) => string = hashOf): string {
   // The key of a typed question is its run, without the parts that affect no verdict.
   const runs = quiz.items.filter(isProduced).map(({ id }) => {
-    const run = (quiz.writtenRuns ?? quiz.runs)?.[id];
+    const run: QuestionRun | undefined = (quiz.writtenRuns ?? quiz.runs)?.[id];
     return JSON.stringify({
       ...run,
       picture: undefined,

@@ -1,6 +1,6 @@
 // `workbook grade --year`: a project's year with a directory's files, beside that with earlier ones.
 import { displayWidth } from "@workbook/engine";
-import { BOOK_PROJECT, grade, percentOf, playYear, samplesOfDay, starterOf, totalOf } from "@workbook/labs";
+import { BOOK_PROJECT, grade, percentOf, playYear, samplesOfDay, starterOf, totalOf, yearOf } from "@workbook/labs";
 import type { YearFiles, YearPlan, YearSample } from "@workbook/labs";
 import { foldLine } from "../../runtime/console/fold.ts";
 import { RECORDED_YEAR, recordedSamplesOf } from "../../features/project/story/recorded-year.ts";
@@ -49,7 +49,7 @@ export function prepareYearOf(directory: string, terminal: Terminal): PrintYear 
   const { lab, files } = readWork(root);
   const stages = stagesOf(lab.stage.project);
   const last = stages.at(-1) ?? lab;
-  const plan = last.stage.year;
+  const plan = yearOf(last.stage);
   if (plan === undefined) throw new InvalidInput(projectText.noYear(), { file: root.path });
   const isShop = lab.stage.project === BOOK_PROJECT;
   const rival = stages[isShop && lab.stage.number > COMPLETE_STAGE ? COMPLETE_STAGE - 1 : 0] ?? lab;

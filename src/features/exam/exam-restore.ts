@@ -2,6 +2,7 @@
 import type { PaperSheet } from "@workbook/labs";
 import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
 import type { ExamAttempt } from "../../kinds/exam/exam-attempt.ts";
+import type { PaperWork } from "../../kinds/exam/protocol.ts";
 import type { RemoteSession, startRemote } from "../../runtime/client/remote.ts";
 import type { SessionFrame } from "../../runtime/protocol/session.ts";
 
@@ -15,11 +16,11 @@ interface RestoredExam {
 /** Logs in again, reopens the editor, and enters the commands that the stored clusters lack. */
 export function restoreExam(sheet: PaperSheet, stored: ExamAttempt, start: typeof startRemote): RestoredExam {
   const { login, draft, pending } = stored;
-  const work = stored.tasks.map(
+  const work: PaperWork = stored.tasks.map(
     ({ moment, commands }, index) =>
       moment && { moment, commands, editing: index + 1 === login ? draft?.editing : undefined },
   );
-  const session = start({ lab: sheet.id, files: {}, work, isGraded: false });
+  const session = start({ lab: sheet.id, files: {}, hostState: work, isGraded: false });
   const host = sheet.tasks.find(({ number }) => number === login)?.host;
   const lines = host === undefined ? [] : [`ssh ${host}`];
   for (const line of lines) session.command(line);

@@ -11,7 +11,7 @@ import {
   withWork,
 } from "../../kinds/exam/exam-attempt.ts";
 import { restoreExam } from "./exam-restore.ts";
-import type { TaskWork } from "../../runtime/protocol/exam.ts";
+import { askForWork, type PaperWork, taskOf } from "../../kinds/exam/protocol.ts";
 import { isLoadFailure } from "../../runtime/protocol/load-failure.ts";
 import type { RemoteSession, startRemote } from "../../runtime/client/remote.ts";
 import type { SessionFrame } from "../../runtime/protocol/session.ts";
@@ -82,7 +82,7 @@ export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: type
     },
     isReady: () => last !== undefined,
     finish: async () => {
-      const work = isRunning() || hasUntried() ? await session.work() : undefined;
+      const work = isRunning() || hasUntried() ? await askForWork(session) : undefined;
       saver.save();
       changeUnfinished(sheet.id, (attempt) => finishAttempt(withWork(attempt, work ?? [])));
     },
@@ -124,9 +124,9 @@ function createSaver(id: string, { session, drafts, transcript, isRunning }: Sav
       ...shown,
     }));
   };
-  const store = (work: readonly (TaskWork | null)[]): void => {
+  const store = (work: PaperWork): void => {
     save();
-    const login = session.state().frame?.task ?? null;
+    const login = taskOf(session.state().frame) ?? null;
     const draft = drafts.current() ?? null;
     changeUnfinished(id, (attempt) => ({ ...withLogin(withWork(attempt, work), login), draft, pending }));
   };
@@ -134,7 +134,7 @@ function createSaver(id: string, { session, drafts, transcript, isRunning }: Sav
     if (!isRunning()) return;
     // The worker answers in order, so its answer includes exactly the commands that were sent before.
     const included = pending;
-    const work = await session.work();
+    const work = await askForWork(session);
     if (work === undefined) return;
     pending = pending.filter((command) => !included.includes(command));
     store(work);
@@ -152,7 +152,9 @@ function createSaver(id: string, { session, drafts, transcript, isRunning }: Sav
       session.command(line, edited);
       void saveWork();
     },
-    saveFrame: ({ moment, task, typed }) => {
+    saveFrame: (frame) => {
+      const { moment, typed } = frame;
+      const task = taskOf(frame);
       if (moment === undefined || task === undefined || pending.length > 0) return;
       store(Array.from({ length: task }, (_, index) => (index + 1 === task ? { moment, commands: typed } : null)));
     },

@@ -7,6 +7,7 @@ import { ticksUntil } from "../../pictures/views/time/axis.tsx";
 import { useFrame } from "../../workbench/session/use-session.ts";
 import { GaugeBars, GaugeFacts, GaugeLegend, startOf } from "./gauge-graph.tsx";
 import type { Mark } from "./graph-parts.tsx";
+import { monitorOf } from "./monitor.ts";
 import { LatestRequest, RequestGraph, TicketAxis } from "./request-graph.tsx";
 
 /** The live graph begins with room for this much time, so that its scale seldom changes. */
@@ -19,7 +20,9 @@ interface Props {
 
 /** The graph of the application's health above the terminal, by the measure of its shape. */
 export function LiveHealth({ session, children }: Props): ReactNode {
-  const { customers, now, latest, pace } = useFrame(session);
+  const frame = useFrame(session);
+  const { now, latest, pace } = frame;
+  const { customers } = monitorOf(frame);
   if (customers === undefined) return null;
   const { spans, gauge, commandsAt } = customers;
   const marks = commandsAt.map((at) => ({ kind: "command", at }) as const);

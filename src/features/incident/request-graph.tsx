@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from "react";
-import type { Customers } from "../../runtime/protocol/session.ts";
+import type { Customers } from "@workbook/labs";
 import { formatDuration, percent, ticksUntil, TimeAxis } from "../../pictures/views/time/axis.tsx";
 import { incidentReportText } from "./text/incident-report.ts";
 import { incidentsText } from "./text/incidents.ts";

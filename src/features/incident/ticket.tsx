@@ -13,6 +13,7 @@ import type { ManagedSession } from "../../workbench/session/use-managed-session
 import { useSession } from "../../workbench/session/use-session.ts";
 import { confirmThen } from "../../ui/confirm.ts";
 import { shownPartOf } from "./shown-report.ts";
+import { monitorOf } from "./monitor.ts";
 import { TicketText } from "./ticket-text.tsx";
 
 interface Props {
@@ -62,7 +63,7 @@ export function Ticket({ card, ticket, stored, managed, session, onShow, onViews
 
 /** Every frame has a new map, so the text of the map decides whether to draw again. */
 function LiveTicketText({ ticket, session }: Pick<Props, "ticket" | "session">): ReactNode {
-  const text = useSession(session, ({ frame }) => frame?.liveMap && JSON.stringify(frame.liveMap));
+  const text = useSession(session, ({ frame }) => JSON.stringify(monitorOf(frame).liveMap) as string | undefined);
   return <TicketText ticket={ticket} liveMap={text === undefined ? undefined : (JSON.parse(text) as LiveMap)} />;
 }
 

@@ -7,7 +7,7 @@ import {
   type StoredAttempt,
 } from "../../runtime/storage/attempt-store.ts";
 import { type EditorDraft, isDraft } from "../../runtime/protocol/draft.ts";
-import type { TaskWork } from "../../runtime/protocol/exam.ts";
+import type { TaskWork } from "./protocol.ts";
 import { isMoment, type LabMoment } from "../../runtime/protocol/moment.ts";
 import { isLines, isRecord } from "../../runtime/protocol/record.ts";
 import { upgradeExam } from "../upgrade/attempts.ts";

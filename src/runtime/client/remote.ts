@@ -1,4 +1,3 @@
-import type { TaskWork } from "../protocol/exam.ts";
 import { isPlayground } from "../protocol/playground.ts";
 import type { Precomputed } from "../protocol/precomputed.ts";
 import type { ClusterStart } from "../protocol/protocol.ts";
@@ -24,8 +23,8 @@ interface RemoteOptions extends Omit<ClusterStart, "kind" | "loadNotices" | "rec
 }
 
 export interface RemoteSession extends Session {
-  /** In a mock exam: what was done in each task. Undefined if the worker has failed. */
-  work(): Promise<readonly (TaskWork | null)[] | undefined>;
+  /** See `ClusterQueries`. Undefined if the worker has failed. */
+  hostState(): Promise<unknown>;
 }
 
 /** A session in a Web Worker. A check gets a worker of its own, so that the cluster goes on and a check can be stopped. */
@@ -60,7 +59,7 @@ export function startRemote({ isGraded, isLevel = false, precomputed, ...options
       cluster.boot(lab);
       checker.prepare(lab);
     },
-    work: () => afterWrites.ask("work", undefined).then(valueOf),
+    hostState: () => afterWrites.ask("hostState", undefined).then(valueOf),
     close: () => {
       writes.drop();
       // The next level gets the workers, whose code the browser has compiled. In this order, each keeps its job.

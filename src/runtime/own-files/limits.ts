@@ -11,10 +11,10 @@ export const TOTAL_MIB_MAX = 64;
 /** How many directories may be inside each other. */
 export const DEPTH_MAX = 64;
 
-/** How many files and directories the drill looks through for those that matter. */
+/** How many files and directories are looked through for those that matter. */
 export const LISTED_MAX = 200_000;
 
-/** How much of a file the drill looks at to decide whether it matters. */
+/** How much of a file is read to decide whether it matters. */
 export const HEAD_BYTES = 8192;
 
 /** How many entries a zip file may have, including those that are skipped. */

@@ -1,4 +1,5 @@
 import type { Input, Recording } from "@workbook/engine";
+import { skippedMillisMaxOf } from "@workbook/labs/generated-ids";
 import { type Answers, isAnswers } from "./answers.ts";
 import type { SavedStory } from "./story.ts";
 import type { CommandLog } from "./command-log.ts";
@@ -10,8 +11,8 @@ import { upgradeMoment } from "./upgrade-moment.ts";
 /**
  * A point in a lab's history, in the form in which it is stored and shared. A world is too large for that, but the
  * engine is deterministic, so a moment lists only the inputs since the lab began: commands, edits and faults, each with
- * its time and step count. Replaying them on the lab's starting world recreates the same cluster. A reload, a share
- * link and an exam's stored tasks all work this way.
+ * its time and step count. Replaying them on the lab's starting world recreates the same cluster. A reload and a
+ * share link both work this way.
  */
 export interface LabMoment extends Pick<Recording, "engineVersion" | "inputs" | "steps" | "now"> {
   readonly schema: typeof MOMENT_SCHEMA;
@@ -50,9 +51,6 @@ export function releaseOf({ startedIn, engineVersion }: LabMoment): string {
 const INPUTS_MAX = 5_000;
 export const HISTORY_MILLIS_MAX: number = 48 * 3_600_000;
 
-/** An incident's clock starts days before its ticket. That time is skipped, so it costs a replay nothing. Source: labs/kinds/incidents/past.ts. */
-const PAST_MILLIS_MAX = 2 ** 31;
-
 /** Parses stored or received text. Returns undefined unless it is a valid moment within the replay limits. */
 export function readMoment(text: string): LabMoment | undefined {
   let value: unknown;
@@ -85,7 +83,8 @@ export function isMoment(value: unknown): value is LabMoment {
   if (!Array.isArray(inputs) || inputs.length > INPUTS_MAX) return false;
   if (!Array.isArray(typed) || !typed.every(isTypedCommand)) return false;
   if (!inputs.every((input): input is Input => isInput(input, Number(now)))) return false;
-  const start = value["lab"].startsWith("incident/") ? Math.min(inputs[0]?.at ?? Number(now), PAST_MILLIS_MAX) : 0;
+  const skippedMax = skippedMillisMaxOf(value["lab"]);
+  const start = skippedMax === undefined ? 0 : Math.min(inputs[0]?.at ?? Number(now), skippedMax);
   return Number(now) - start <= HISTORY_MILLIS_MAX;
 }
 

@@ -3,7 +3,6 @@ import type { CallEvent, CallMessage } from "./calls.ts";
 import type { UndoRequest } from "./command-summary.ts";
 import type { Fault } from "@workbook/engine";
 import type { FailureTarget } from "@workbook/labs";
-import type { TaskWork } from "./exam.ts";
 import type { Sighting } from "./lab-picture.ts";
 import type { LabMoment } from "./moment.ts";
 import type {
@@ -46,8 +45,8 @@ export interface ClusterStart {
   readonly commands?: readonly string[] | undefined;
   /** Whether to print the moment's commands and their output, because no terminal's text came with it. */
   readonly isEchoed?: boolean | undefined;
-  /** If `lab` is the id of a paper, the work to resume in each task. */
-  readonly work?: readonly (TaskWork | null)[] | undefined;
+  /** For a host of several labs: an earlier reply to `hostState`, from which it resumes. */
+  readonly hostState?: unknown;
   /** Starts in the test run of this check, at its failure. */
   readonly failure?: FailureTarget;
   readonly loadNotices?: LoadNotices;
@@ -74,8 +73,8 @@ export interface ClusterQueries {
   readonly explain: (about: ExplanationSubject) => Causes;
   readonly moment: (options?: MomentOptions) => LabMoment;
   readonly recording: () => string;
-  /** What was done in each task of a mock exam. */
-  readonly work: () => readonly (TaskWork | null)[];
+  /** What a host of several labs needs in order to resume. It has a form of its own, and takes the place of `moment`. */
+  readonly hostState: () => unknown;
 }
 
 /** Has no reply. Its effect shows in the next frame. */

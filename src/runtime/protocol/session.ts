@@ -1,7 +1,7 @@
 import type { Failure } from "./calls.ts";
 import type { CommandSummary, UndoRequest } from "./command-summary.ts";
 import type { Fault, Message, ObjectReference, Outages, SchedulingDecision } from "@workbook/engine";
-import type { Gauge, LiveMap, Mark, RequestSpan, RunSummary, TranscriptLine } from "@workbook/labs";
+import type { Mark, RunSummary, TranscriptLine } from "@workbook/labs";
 import type { EvaluationOutcome, EvaluationRequest, OnProgress } from "./evaluation.ts";
 import type { Picture, Snapshot } from "./explorable.ts";
 import type { CheckedDrawing, RunRequest, Sighting } from "./lab-picture.ts";
@@ -169,12 +169,8 @@ export interface SessionFrame {
   readonly isReplayDifferent?: boolean | undefined;
   /** The prompt of a nested session, such as `kubectl exec -it` or `ssh`. */
   readonly prompt?: string | undefined;
-  /** In a mock exam: the number of the task whose host has the terminal; undefined on base. */
-  readonly task?: number | undefined;
-  /** Only the cluster of an incident has customers. */
-  readonly customers?: Customers | undefined;
-  /** For an incident: the state of what the learner has looked at. */
-  readonly liveMap?: LiveMap | undefined;
+  /** Data that only the page of the lab's kind can read. The lab's `Traits.monitor` provides it, or a host of several labs. */
+  readonly extra?: unknown;
 }
 
 export interface MomentOptions {
@@ -182,19 +178,6 @@ export interface MomentOptions {
   readonly isShared?: boolean;
   /** Includes the frame's `unsavedFiles`, for a fork. */
   readonly isComplete?: boolean;
-}
-
-/** All times count from the start of the lab, so those of its set-up are negative. */
-export interface Customers {
-  readonly spans: readonly RequestSpan[];
-  /** In place of the requests, if the application has another measure of health. */
-  readonly gauge?: Gauge;
-  /** Of the latest request: an HTTP status, `timeout` or `refused`. */
-  readonly result: string | undefined;
-  /** How long the latest request took. */
-  readonly millis: number | undefined;
-  /** When each of the learner's commands began, apart from `sleep`. */
-  readonly commandsAt: readonly number[];
 }
 
 export interface OpenEditor {

@@ -1,4 +1,4 @@
-import { familyOf, type Grading, isFinished, type Report, reportOf, step } from "@workbook/labs";
+import { type Grading, isFinished, type Report, reportOf, step } from "@workbook/labs";
 import { type Evaluation, failsAlike, type OnProgress } from "../protocol/evaluation.ts";
 
 /** While runs pass, progress is reported at most this many times. */
@@ -10,8 +10,8 @@ export function* gradeInSteps(
   describe: (report: Report, grading: Grading) => Evaluation,
   onProgress?: OnProgress,
 ): Generator<void, Evaluation & { readonly final: Report }> {
-  // Stages, incidents and exam tasks list their checks instead of replying to each action.
-  const reportsProgress = begun.lab.stage === undefined && familyOf(begun.lab.id) === undefined;
+  // A stage lists its checks instead of replying to each action.
+  const reportsProgress = begun.lab.stage === undefined && begun.lab.traits?.isUnaided !== true;
   // The labs' own tests show that a run is repeatable.
   let grading: Grading = { runs: new Map(), ...begun, reportsProgress, prefersClearFailure: true, isRunAgain: true };
   const { count } = begun.seeds;

@@ -1,5 +1,5 @@
 import type { Manuals, World } from "@workbook/engine";
-import type { Lab, Playing, RunSummary } from "@workbook/labs";
+import type { Lab, LabHistory, Playing, RunSummary } from "@workbook/labs";
 import type { ReplacedMoment } from "../protocol/moment.ts";
 import type { OpenEditor, Pace, ReplayDrawing } from "../protocol/session.ts";
 import type { Sighting } from "../protocol/lab-picture.ts";
@@ -148,4 +148,9 @@ export function lastTraceId(world: World): number {
 export function hasEtcdMembers({ topology: { etcd } }: Pick<World, "topology">): boolean {
   const { members = 1, spares = [] } = etcd ?? {};
   return (typeof members === "number" ? members : members.length) + spares.length > 1;
+}
+
+/** What a lab's own code may see of its state. */
+export function historyOf({ start, origin, timeline, typed }: LabState, shown: World): LabHistory {
+  return { start, origin, shown, marks: timeline.marks, typed };
 }

@@ -57,10 +57,8 @@ export function rewind(state: LabState, line: number, note: string): void {
 
 /** `earlier` is the end of the timeline. */
 export function continueFrom(state: LabState, earlier: World): void {
-  // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
-  const kept = state.lab.id.startsWith("incident/")
-    ? {}
-    : { ...editsIn(state.head, earlier), ...homeFilesOf(state.head) };
+  const kept =
+    state.lab.traits?.rewindsFiles === true ? {} : { ...editsIn(state.head, earlier), ...homeFilesOf(state.head) };
   const earlierFiles = homeFilesOf(earlier);
   const changed = Object.entries(kept).filter(([path, text]) => (earlierFiles[path] ?? null) !== text);
   const files = Object.fromEntries(changed);

@@ -60,16 +60,15 @@ function commandSpeed({ lab, pace, running, typed, head, testRun }: LabState): n
   const waited = head.simulation.now - from;
   if (running?.isScripted === true) return waited / REAL_TIME_MILLIS.block;
   const isPaused = pace === 0 && testRun === undefined;
-  if (isPaused || isTimed(lab.id) || waited < REAL_TIME_MILLIS.command || OPEN_ENDED.test(line)) return 0;
+  if (isPaused || isTimed(lab) || waited < REAL_TIME_MILLIS.command || OPEN_ENDED.test(line)) return 0;
   return Math.min(
     waited / RAMP_MILLIS,
     /^\s*sleep [\d.]+[smh]?\s*(?:#.*)?$/.test(line) ? SPEED_MAX.sleep : SPEED_MAX.command,
   );
 }
 
-/** In an incident and an exam, time is part of the exercise. */
-export function isTimed(lab: string): boolean {
-  return /^(?:incident|exam)\//.test(lab);
+function isTimed({ traits }: LabState["lab"]): boolean {
+  return traits?.isTimed === true;
 }
 
 /** A Pod that has not settled by then is unlikely to. */
@@ -79,7 +78,7 @@ const SETTLING_MILLIS_MAX = 120_000;
 function settlingSpeed({ lab, pace, typed, head, story, editing }: LabState): number {
   const { line = "", to } = typed.at(-1) ?? {};
   const isHandIn = line === lab.handIn.at(-1) || /^(?:kubectl|k) (?:apply|replace) /.test(line);
-  if (pace === 0 || to === undefined || !isHandIn || isPlayground(lab.id) || isTimed(lab.id)) return 0;
+  if (pace === 0 || to === undefined || !isHandIn || isPlayground(lab.id) || isTimed(lab)) return 0;
   const waited = head.simulation.now - to;
   const isWatched = editing !== undefined || (story !== undefined && !isOver(story, head));
   if (isWatched || waited < REAL_TIME_MILLIS.settling || waited >= SETTLING_MILLIS_MAX || hasSettled(head)) return 0;

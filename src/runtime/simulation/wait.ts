@@ -9,7 +9,7 @@ import {
 } from "@workbook/engine";
 import type { Obstacle, Wait } from "../protocol/wait.ts";
 import type { LabState } from "./lab-state.ts";
-import { isTimed, OPEN_ENDED } from "./speed.ts";
+import { OPEN_ENDED } from "./speed.ts";
 
 export function waitOf({ lab, head, typed, running, sides }: LabState): Wait | undefined {
   const active = [running, ...Object.values(sides).map((side) => side.running)];
@@ -18,11 +18,11 @@ export function waitOf({ lab, head, typed, running, sides }: LabState): Wait | u
   const { command, line } = newest;
   const { reads, writes, tries, waitingProgram = [] } = accessesOf(head, command);
   const program = waitingProgram.join(" ");
-  // In an incident and an exam, finding the obstacle is the exercise.
-  const removes = !isTimed(lab.id) && /[ =](?:delete|drain|uninstall|replace)\b/.test(program.replace(/ -- .*/s, ""));
-  const obstacle = removes
-    ? firstObstacle(head, [...writes, ...tries, ...(writes.length === 0 ? reads : [])])
-    : undefined;
+  const removes = /[ =](?:delete|drain|uninstall|replace)\b/.test(program.replace(/ -- .*/s, ""));
+  const obstacle =
+    removes && lab.traits?.isUnaided !== true
+      ? firstObstacle(head, [...writes, ...tries, ...(writes.length === 0 ? reads : [])])
+      : undefined;
   return { command, line, program, isOpenEnded: OPEN_ENDED.test(program), obstacle };
 }
 

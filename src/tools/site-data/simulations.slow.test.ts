@@ -30,7 +30,7 @@ test("a lab is simulated again for another set-up, but not for other checks", ()
 
 test("results depend on the code that simulates and reads, but not on pages or on the labs' content", () => {
   const paths = listCode().map((file) => relative(ROOT, file).replaceAll("\\", "/"));
-  const needed = ["engine/index.ts", "labs/grading/stage.ts", "src/runtime/simulation/labs/chapter-cluster.ts"];
+  const needed = ["engine/index.ts", "labs/grading/stage.ts", "labs/catalog/chapter-cluster.ts"];
   expect(paths).toEqual(expect.arrayContaining(needed));
   expect(paths.filter((path) => /^(?:labs\/chapters|src\/pages)\/|\.test\./.test(path))).toEqual([]);
 });

@@ -122,8 +122,8 @@ function queriesOf(current: () => LabState | undefined): ClusterQueries {
     // What the page saves, to restore the lab later. A link leads to the moment shown instead.
     moment: (options) => read((state) => momentOf(options?.isShared === true ? shownState(state) : state, options)),
     recording: () => read(recordingOf),
-    // Only the host of a practice exam has work on tasks to report.
-    work: () => [],
+    // The moment is all that one lab needs.
+    hostState: () => undefined,
   };
 }
 

@@ -9,8 +9,7 @@ import { commandLines } from "../../runtime/protocol/command-log.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
 import type { ClusterEvent } from "../../runtime/protocol/protocol.ts";
 import type { SessionFrame } from "../../runtime/protocol/session.ts";
-import { customersOf } from "../../runtime/simulation/customers.ts";
-import { hasEtcdMembers, type LabState, lastTraceId, mapSides } from "../../runtime/simulation/lab-state.ts";
+import { hasEtcdMembers, historyOf, type LabState, lastTraceId, mapSides } from "../../runtime/simulation/lab-state.ts";
 import { momentOf } from "../../runtime/simulation/moment.ts";
 import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
 import { readLastCommand } from "../../runtime/simulation/run.ts";
@@ -93,7 +92,6 @@ function frameOf(state: LabState, shown: World): SessionFrame {
     lastCommand: readLastCommand(state),
     isReplayDifferent: state.isReplayDifferent,
     prompt: promptOf(terminals.head),
-    customers: customersOf(state, shown),
-    liveMap: state.lab.liveMap?.(state.start, shown),
+    extra: state.lab.traits?.monitor?.(historyOf(state, shown)),
   };
 }

@@ -1,7 +1,7 @@
 // Answers quiz questions as a learner would, with the keys from their data.
 import type { Locator, Page } from "@playwright/test";
 import { type Item, quizzes, referenceAnswerOf, runOf } from "@workbook/labs";
-import { answerOfSample } from "../../../labs/model/question-run.ts";
+import { answerOfSample } from "../../../labs/format/question-run.ts";
 import { readPages } from "../../../src/tools/site-data/book.ts";
 import { type PlacedQuestion, questionsIn } from "../../../src/tools/site-data/placement.ts";
 import { top } from "../../structure/tree.ts";

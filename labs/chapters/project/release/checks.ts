@@ -1,6 +1,6 @@
 import { podActivities, shopHealthOf, type World } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
-import type { ShopLimits } from "../../../model/spec.ts";
+import type { ShopLimits } from "../../../format/spec.ts";
 import { always, atTheEnd, behavior } from "../../../checks/temporal.ts";
 import type { Evidence, Failure, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

@@ -4,7 +4,7 @@ import type { Millis, World } from "@workbook/engine";
 import type { Fact } from "../../../model/phrase.ts";
 import type { Application } from "../application.ts";
 import type { CauseSpec } from "../catalog.ts";
-import type { Gauge } from "../../../model/gauge.ts";
+import type { Gauge } from "../gauge.ts";
 
 export interface Measure {
   /** Lets the learner's repair take effect in a fork, and tries the application there. */

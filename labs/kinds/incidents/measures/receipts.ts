@@ -6,7 +6,7 @@ import { valuesAt } from "../../../checks/goals.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 import type { Application } from "../application.ts";
 import { podsOf, replacePods, waitForWorkloads, withWorkloads, workloadIn } from "../workloads.ts";
-import { type Gauge, type GaugeReading, sampleGauge } from "../../../model/gauge.ts";
+import { type Gauge, type GaugeReading, sampleGauge } from "../gauge.ts";
 import type { Examination, Measure, Subject } from "./measure.ts";
 import { excusedIn, findLoss } from "./receipt-harm.ts";
 import {

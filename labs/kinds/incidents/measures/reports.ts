@@ -1,7 +1,7 @@
 // Healthy means that the tea shop's last delivered report is never older than the shape's limit. A manual run lowers that
 // age too, so the grade waits for runs that the schedule starts. It wants two, because a repair may make room for only one.
 import { advance, exec, type Millis, shopReportsOf, type World } from "@workbook/engine";
-import { type Gauge, sampleGauge } from "../../../model/gauge.ts";
+import { type Gauge, sampleGauge } from "../gauge.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 import { substitute } from "../../../scenario/placeholders.ts";
 import type { Application } from "../application.ts";

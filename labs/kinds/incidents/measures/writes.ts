@@ -11,7 +11,7 @@ import {
   type World,
 } from "@workbook/engine";
 import { valuesAt } from "../../../checks/goals.ts";
-import { type Gauge, type GaugeReading, sampleGauge } from "../../../model/gauge.ts";
+import { type Gauge, type GaugeReading, sampleGauge } from "../gauge.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 import type { Application } from "../application.ts";
 import { podsOf, replacePods, waitForWorkloads, withWorkloads } from "../workloads.ts";

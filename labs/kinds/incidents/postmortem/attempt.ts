@@ -12,7 +12,7 @@ import {
   type World,
 } from "@workbook/engine";
 import type { Application } from "../application.ts";
-import type { Gauge } from "../../../model/gauge.ts";
+import type { Gauge } from "../gauge.ts";
 import { SLOW_MILLIS } from "../request-spans.ts";
 import { isDirectEffect } from "../causal-chain.ts";
 import { type ObservedRequest, type Observer, observerOf, type PodSample } from "./observe.ts";

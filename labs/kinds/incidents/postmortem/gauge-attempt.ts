@@ -1,7 +1,7 @@
 // Replays the learner's commands, and follows a measure that has a gauge until its backlog is gone.
 import type { Millis, World } from "@workbook/engine";
 import type { Application } from "../application.ts";
-import type { Gauge } from "../../../model/gauge.ts";
+import type { Gauge } from "../gauge.ts";
 import { type PostmortemAttempt, replayCommands } from "./attempt.ts";
 import { observerOf } from "./observe.ts";
 

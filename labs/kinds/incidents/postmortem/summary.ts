@@ -2,7 +2,7 @@
 import type { Millis } from "@workbook/engine";
 import type { Application } from "../application.ts";
 import type { Incident } from "../incident.ts";
-import type { Gauge } from "../../../model/gauge.ts";
+import type { Gauge } from "../gauge.ts";
 import { type RequestSpan, withRequest } from "../request-spans.ts";
 import type { PostmortemAttempt } from "./attempt.ts";
 import { countCommands } from "./count-commands.ts";

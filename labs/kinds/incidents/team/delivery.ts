@@ -2,7 +2,7 @@
 // change the resulting manifests are committed. Flux is suspended until just before the ticket, and then takes the
 // objects over. So no cause or routine needs commands of its own for Git.
 import { omitUndefined } from "../../../format/omit-undefined.ts";
-import { exportLine } from "../../../grading/set-up-line.ts";
+import { exportLine } from "../set-up-line.ts";
 import { seededRandom } from "../../../model/fingerprint.ts";
 import { HOME } from "../../../scenario/environment.ts";
 import type { DataFiles } from "../../../templating/data-files.ts";

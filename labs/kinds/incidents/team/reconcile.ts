@@ -2,7 +2,7 @@
 import { advance, exec, type KubernetesObject, objectAt, sortedDeeply, type World } from "@workbook/engine";
 import { valuesAt } from "../../../checks/goals.ts";
 import { truncateMiddle } from "../../../checks/truncate.ts";
-import { deliveredObjects, manifestsIn } from "../../../grading/export-manifests.ts";
+import { deliveredObjects, manifestsIn } from "./export-manifests.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 import type { Application, Delivery } from "../application.ts";
 import { areComplete } from "../workloads.ts";

@@ -1,7 +1,7 @@
 // A learner answers a ticket with `report OBJECT VALUE`. That is a shell function which writes a file, so a report is one
 // of the recorded commands, and needs nothing else to survive a reload, an export or a hand-in.
 import { builtInKinds, exec, objectsIn, trafficOf, type World } from "@workbook/engine";
-import type { Gauge } from "../../../model/gauge.ts";
+import type { Gauge } from "../gauge.ts";
 import { HOME } from "../../../scenario/environment.ts";
 import type { Application } from "../application.ts";
 import { measureOf } from "../measures/register.ts";

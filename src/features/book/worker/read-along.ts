@@ -1,7 +1,7 @@
 // Runs the files and commands of a chapter step by step, without a terminal or a real-time clock.
 import { advance, exec, type World, writeFile } from "@workbook/engine";
+import { openCluster } from "@workbook/labs";
 import type { ChapterCommandOutput, ChapterStep } from "../../../runtime/protocol/session.ts";
-import { openCluster } from "../../../runtime/simulation/labs/chapter-cluster.ts";
 
 /** The state after some of a chapter's steps. */
 export interface ChapterState {

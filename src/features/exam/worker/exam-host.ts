@@ -1,6 +1,6 @@
 // The terminal of a mock exam. It begins on the base host, and passes each line to the host of the task that the learner has logged in to.
 import { BASE_PROMPT, type PaperSheet, route, type TaskSheet, type Translation } from "@workbook/labs";
-import type { TaskWork } from "../../../runtime/protocol/exam.ts";
+import type { PaperWork, TaskWork } from "../../../kinds/exam/protocol.ts";
 import type { Completion, SessionFrame } from "../../../runtime/protocol/session.ts";
 import { createHost, type ClusterHost } from "../../../workbench/worker/host.ts";
 import { loadNotice } from "../../../runtime/simulation/load-recovery.ts";
@@ -22,7 +22,7 @@ interface BootedTask {
 
 interface ExamState {
   readonly sheet: PaperSheet;
-  readonly stored: readonly (TaskWork | null)[];
+  readonly stored: PaperWork;
   readonly booted: Map<number, BootedTask>;
   readonly post: (message: ClusterEvent) => void;
   readonly translation: Translation | undefined;
@@ -32,7 +32,8 @@ interface ExamState {
   now: number;
 }
 
-export type ExamHost = Omit<ClusterHost, "queries"> & Pick<ClusterQueries, "complete" | "work">;
+export type ExamHost = Omit<ClusterHost, "queries"> &
+  Pick<ClusterQueries, "complete"> & { readonly work: () => PaperWork };
 
 /** A grade repeats every pause, so a cluster stops this long after its last command. */
 const IDLE_MILLIS_MAX = 300_000;
@@ -153,7 +154,7 @@ function relay(exam: ExamState, from: BootedTask | undefined, logoutText: string
 
 function publish({ current, booted, ended: endedOnBase, post }: ExamState, output: string): void {
   const ended = [...booted.values()].reduce((sum, { frame }) => sum + frame.ended, endedOnBase);
-  const frame = { ...(current?.frame ?? ON_BASE), ended, task: current?.task.number } as const;
+  const frame = { ...(current?.frame ?? ON_BASE), ended, extra: current?.task.number } as const;
   post({ kind: "frame", frame, logKept: 0, logAdded: [], output, sideOutput: {} });
 }
 

@@ -4,7 +4,7 @@ import type { FromWorker } from "../../../runtime/protocol/protocol.ts";
 
 function terminal(lab: string, work?) {
   const posted: FromWorker[] = [];
-  const host = startExam({ kind: "start", lab, files: {}, work }, (message) => posted.push(message));
+  const host = startExam({ kind: "start", lab, files: {}, hostState: work }, (message) => posted.push(message));
   const type = (line: string) => {
     const { ended } = posted.findLast((message) => message.kind === "frame")!.frame;
     const from = posted.length;

@@ -5,6 +5,7 @@ import type { PaperResult, PaperSheet, TaskAttempt, WantedPaper } from "@workboo
 import curricula from "../../../../docs/exam.json" with { type: "json" };
 import { translationFor } from "../../../runtime/simulation/page-language.ts";
 import { createExamHost, type ExamHost } from "./exam-host.ts";
+import type { PaperWork } from "../../../kinds/exam/protocol.ts";
 import { dataSourceIn } from "../../../runtime/simulation/labs/generated-labs.ts";
 import type { ClusterEvent, ClusterStart } from "../../../runtime/protocol/protocol.ts";
 
@@ -16,12 +17,12 @@ function materialsIn(translation: Translation | undefined): Materials {
 
 /** Undefined, after a `failed` message, if the paper cannot be opened. */
 export function startExam(
-  { lab, work = [] }: ClusterStart,
+  { lab, hostState = [] }: ClusterStart,
   post: Post,
   translation?: Translation,
 ): ExamHost | undefined {
   const paper = openPaper(lab, materialsIn(translation));
-  if (!("problem" in paper)) return createExamHost(sheetOf(paper), work, post, translation);
+  if (!("problem" in paper)) return createExamHost(sheetOf(paper), hostState as PaperWork, post, translation);
   post({ kind: "failed", message: paper.problem });
   return undefined;
 }

@@ -16,7 +16,7 @@ export function withExams(
     queries: {
       ...lab.queries,
       complete: (line) => (exam ?? lab.queries).complete(line),
-      work: () => (exam ?? lab.queries).work(),
+      hostState: () => exam?.work() ?? [],
     },
     receive: (message) => {
       if (message.kind === "start" && message.lab.startsWith("paper/"))

@@ -77,7 +77,7 @@ function cardOf(id: string, translation: Translation | undefined): BenchCard {
     phrases: words.phrases,
     parts: [
       ...PARTS.split(" "),
-      ...(generated.lab.gauge === undefined ? [] : ["tea-shop"]),
+      ...(isIncident(generated) && generated.lab.gauge ? ["tea-shop"] : []),
       ...(isIncident(generated) && generated.application.delivery ? ["flux", "flux-command", "git"] : []),
     ],
     words: wordsWith([generated], words).labs[id] ?? generated.words,

@@ -51,9 +51,9 @@ function hasBegun({ state }: RunningLab): boolean {
 }
 
 /** Whether to offer a terminal inside the failed test run. */
-function canOpenTerminal({ card, state, position: { failure } }: RunningLab): boolean {
+function canOpenTerminal({ state, position: { failure } }: RunningLab): boolean {
   if (failure === undefined || state.isOutdated) return false;
   // Random parameters are `drawn` only for a run that adds faults or requests. Any other is like the learner's cluster.
   const differsFromOwnCluster = failure.drawn !== undefined;
-  return differsFromOwnCluster && canStepInto(card.id, failure);
+  return differsFromOwnCluster && canStepInto(failure);
 }

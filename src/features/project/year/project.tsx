@@ -1,6 +1,6 @@
 import "./year.lazy.css";
 import { useLocation } from "@docusaurus/router";
-import { BOOK_PROJECT } from "@workbook/labs";
+import { BOOK_PROJECT, yearOf } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { course } from "../../../ui/contents/course.ts";
 import { exportProgress } from "../../../ui/export-progress.ts";
@@ -66,7 +66,7 @@ function ProjectOf({ id }: { readonly id: string }): ReactNode {
   const [isYearFirst] = useState(useLocation().hash.startsWith("#year"));
   if (!isStageBench(first) || !isStageBench(last) || !isStageBench(complete)) return <Unknown />;
   const project = readProject(first);
-  const { year: plan } = last.stage;
+  const plan = yearOf(last.stage);
   const isShop = projectId === BOOK_PROJECT;
   const request = yearRequestOf(project, first, last, isShop ? complete : undefined);
   const year = plan && (

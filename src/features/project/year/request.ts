@@ -1,5 +1,5 @@
 // Chooses the two sets of files that a year compares.
-import { carriedInto, filesBelow } from "@workbook/labs";
+import { carriedInto, filesBelow, yearOf } from "@workbook/labs";
 import {
   finishedFilesOf,
   firstFilesOf,
@@ -38,7 +38,7 @@ export function yearRequestOf(
   const before = firstFiles === undefined ? (referenceOf(first) ?? starter) : sideOf(firstFiles, 1);
   const own: Side = { ...sideOf(current, furthest), isUnsolved: current.completed < furthest };
   const after = isEdited(project) ? own : (referenceOf(last) ?? before);
-  const days = last.stage.year?.days.filter(({ stage }) => stage <= after.stage).length ?? 0;
+  const days = yearOf(last.stage)?.days.filter(({ stage }) => stage <= after.stage).length ?? 0;
   if (after.stage === 1) return { stages, days, sides: [after, after] };
   if (complete === undefined || after.stage <= complete.stage.number) return { stages, days, sides: [before, after] };
   const finished = finishedFilesOf(project, complete.stage.number);

@@ -1,4 +1,4 @@
-// Incidents and exam tasks. This code and each directory of data are parts of their own: see parts.yaml.
+// The labs that are generated from their ids. This code and each directory of data are parts of their own: see parts.yaml.
 import { type DataSource, generate, type Generated, translatedSource, type Translation } from "@workbook/labs";
 import { dataFiles } from "../../../lab-files/compiled.mjs";
 

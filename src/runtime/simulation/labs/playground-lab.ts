@@ -1,10 +1,9 @@
 import { cluster as plainCluster, freeCluster, type Topology } from "@workbook/engine";
-import type { Lab } from "@workbook/labs";
+import { CHAPTER_SEED, clusterOfChapter, SETTLING_SECONDS, type Lab } from "@workbook/labs";
 import { ETCD_CLUSTER, isFreeCluster, STARTER_FILES } from "../../protocol/free-cluster.ts";
 import { type LabMoment, releaseOf } from "../../protocol/moment.ts";
 import { chapterOf, QUESTION_PLAYGROUND } from "../../protocol/playground.ts";
 import { questionWorldOf, questionRunOf } from "./question-cluster.ts";
-import { CHAPTER_SEED, clusterOfChapter, SETTLING_SECONDS } from "./chapter-cluster.ts";
 import { clusterVersion, formerCluster } from "./former-clusters.ts";
 
 /** Version 1 of the free clusters had no Pod for metrics-server, and versions 1 and 2 opened empty. */

@@ -86,7 +86,7 @@ function receiptsNote(day: Span, history: ShopOutcome["history"], lateSince: num
   return faultIn({ from: to - longestMillis, to }, say("waitsSeconds", { seconds: secondsRoundedUp(longestMillis) }));
 }
 
-/** As in labs/checks/shop.ts, whose message stands beside the picture. */
+/** As in labs/format/shop/condition.ts, whose message stands beside the picture. */
 function secondsRoundedUp(millis: number): number {
   return Math.ceil(millis / 1000);
 }

@@ -1,13 +1,14 @@
 import { advance, exec, type World } from "@workbook/engine";
 import { drawIncident, generate, stageStarter } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { dataFiles } from "../../lab-files/generated.ts";
-import { VIEW_OPTIONS } from "../protocol/view-request.ts";
-import { customersOf } from "./customers.ts";
-import { createLabState } from "./lab-state.ts";
-import { fork, setHead } from "./run.ts";
-import { serveView } from "../../pictures/worker/views/serve-view.ts";
-import { worldAt } from "./timeline.ts";
+import { dataFiles } from "../../../lab-files/generated.ts";
+import { VIEW_OPTIONS } from "../../../runtime/protocol/view-request.ts";
+import { createLabState, historyOf, type LabState } from "../../../runtime/simulation/lab-state.ts";
+import { fork, setHead } from "../../../runtime/simulation/run.ts";
+import { serveView } from "../../../pictures/worker/views/serve-view.ts";
+import { worldAt } from "../../../runtime/simulation/timeline.ts";
+
+const customersOf = (state: LabState, shown: World) => state.lab.traits.monitor(historyOf(state, shown)).customers;
 
 test("an incident's requests count from the ticket, and every view can draw its cluster", () => {
   const { lab } = generate(drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }), dataFiles);

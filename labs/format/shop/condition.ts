@@ -1,8 +1,8 @@
 // Conditions on the tea shop's four measures of health.
 import { type ShopHealth, shopHealthOf, type World } from "@workbook/engine";
-import { type Fact, phrase } from "../model/phrase.ts";
-import type { Condition } from "./goals.ts";
-import type { ShopLimits } from "../model/spec.ts";
+import { type Fact, phrase } from "../../model/phrase.ts";
+import type { Condition } from "../../checks/goals.ts";
+import type { ShopLimits } from "../spec.ts";
 
 export function shopCondition(reason: string, limits: ShopLimits, namespace?: string): Condition {
   const { requests, orders, receipts, report, lastSeconds = Infinity } = limits;

@@ -1,7 +1,7 @@
 // A question's run is one scenario that gives its situation, its evidence, its key and a cluster to try things in.
 import type { ClusterSettings, ConditionSpec, StepSpec } from "./spec.ts";
-import type { Lab } from "./lab.ts";
-import type { Values } from "./phrase.ts";
+import type { Lab } from "../model/lab.ts";
+import type { Values } from "../model/phrase.ts";
 import { substitute } from "../scenario/placeholders.ts";
 
 type ByName = Readonly<Record<string, string>>;

@@ -1,8 +1,8 @@
-// Describes a failed condition of an exam task. Tasks have no message for each mistake, so the result says what was
-// checked and what was found.
-import { truncateMiddle } from "./truncate.ts";
-import { isMissingObject } from "./goals.ts";
-import type { ConditionSpec } from "../model/spec.ts";
+// Describes a failed condition where there is no message for each mistake, as in an exam task or a quiz. The result says
+// what was checked and what was found.
+import { truncateMiddle } from "../checks/truncate.ts";
+import { isMissingObject } from "../checks/goals.ts";
+import type { ConditionSpec } from "./spec.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 
 const COMMAND_LENGTH_MAX = 160;

@@ -13,7 +13,10 @@ const WITH_CONTROL_PLANE: readonly string[] = [
   "disaster-recovery",
 ];
 
-/** What a chapter needs beside the two workers. When a released cluster changes, add the old one to former-clusters.ts. */
+/**
+ * What a chapter needs beside the two workers. When a released cluster changes, add the old one to
+ * src/runtime/simulation/labs/former-clusters.ts.
+ */
 const TOPOLOGY_OVERRIDES: Readonly<Record<string, Partial<Topology>>> = {
   containers: { nodes: [{ name: "worker-1", runtimeHandlers: ["kata"] }, { name: "worker-2" }] },
   "compromised-pod": {

@@ -1,11 +1,12 @@
 import type { ShopCustomers, NodeSpec, PolicyPeer, Topology } from "@workbook/engine";
-import type { PermissionLimit } from "./permissions.ts";
-import type { Lab, Play } from "./lab.ts";
-import type { Prediction } from "./prediction.ts";
-import type { ReplyRules } from "./progress.ts";
+import type { PermissionLimit } from "../model/permissions.ts";
+import type { Lab, Play } from "../model/lab.ts";
+import type { OrderedPair, Prediction, Tolerance } from "../model/prediction.ts";
+import type { AmountRange } from "../checks/pod-amount.ts";
+import type { ReplyRules } from "../model/progress.ts";
 import type { TruthValue } from "../scenario/recording.ts";
 import type { DataStep } from "../scenario/step.ts";
-import type { Level } from "./level.ts";
+import type { Level } from "../model/level.ts";
 
 type Labels = Readonly<Record<string, string>>;
 type Names = readonly string[];
@@ -284,12 +285,6 @@ export const QUESTION_FIELDS: Readonly<Record<Prediction["kind"], readonly [ques
   ],
 };
 
-/** How far a number may be off: an amount in the unit of the question, a share of the truth, or a factor. */
-export type Tolerance = number | { readonly percent: number } | { readonly factor: number };
-
-/** The first step must come before the second, though not necessarily right before it. */
-export type OrderedPair = readonly [first: string, second: string];
-
 /** The measures that must hold, each with its limits. A count that is left out is 0. */
 export interface ShopLimits {
   readonly requests?: { readonly maxFailed?: number };
@@ -305,12 +300,4 @@ export interface ShopLimits {
   };
   /** Counts only the orders of this last period. */
   readonly lastSeconds?: number;
-}
-
-export interface AmountRange {
-  /** The Pods' label `app`. */
-  readonly app: string;
-  readonly of: `${"requests" | "limits"}.${"cpu" | "memory"}`;
-  readonly min?: string;
-  readonly max?: string;
 }

@@ -1,7 +1,7 @@
-// A line of a lab's set-up is a command. The set-up of a generated lab can also let quiet time pass, start
-// the customers of the tea shop or change their pace, and write the manifests of live objects.
+// A line of an incident's set-up is a command. It can also let quiet time pass, start the customers of the tea shop or
+// change their pace, and write the manifests of live objects.
 import { exec, inject, type QuietOrders, type ShopCustomers, type World } from "@workbook/engine";
-import { exportManifests, type ManifestExport } from "./export-manifests.ts";
+import { exportManifests, type ManifestExport } from "./team/export-manifests.ts";
 
 const SKIP_LINE = /(?:^|\n)true skip-quiet-seconds (\d{1,7})(?:( with-logs)| with-orders '(\{.*\})')?$/;
 const CUSTOMERS_LINE = /^true start-customers '(\{.*\})'$/;
