@@ -1,3 +1,6 @@
+// A lab's truth is the right answer to each of its predictions. Most are observed: the lab's runs are played, and each is
+// recorded as frames, one for each step. A step that observes a value leaves a mark in its frame, which has the value and
+// a path. The path is the question's id, followed by the row and column if the question is a table.
 import type { World } from "@workbook/engine";
 import type { Lab } from "../model/lab.ts";
 import { isMatrix, type Prediction } from "../model/prediction.ts";
@@ -5,13 +8,11 @@ import type { Truth } from "../model/run.ts";
 import type { Mark, TruthValue } from "../scenario/recording.ts";
 import { recordRuns } from "./replay/recording.ts";
 
-/** Returns the true answers to the lab's predictions, from the observations of its runs and from its calculations. */
-export function truthOf(lab: Lab, opened: World): Truth {
-  const frames = recordRuns(lab, lab.runs ?? [], opened).flatMap((recording) => recording.frames);
-  return truthIn(
-    lab,
-    frames.flatMap((frame) => (frame.kind === "mark" ? [frame.mark] : [])),
-  );
+/** Plays the lab's runs from `start`, the world after its set-up, and adds what the lab calculates. */
+export function truthOf(lab: Lab, start: World): Truth {
+  const frames = recordRuns(lab, lab.runs ?? [], start).flatMap((recording) => recording.frames);
+  const marks = frames.flatMap((frame) => (frame.kind === "mark" ? [frame.mark] : []));
+  return truthIn(lab, marks);
 }
 
 /** The truth that follows from the marks of all of a lab's runs. */
@@ -37,7 +38,7 @@ function withValue(record: Truth, [key = "", ...rest]: readonly string[], value:
 function inShapeOf(question: Prediction, value: TruthValue): TruthValue {
   if (question.kind === "many" || question.kind === "choice") return selectedOptions(value);
   if (question.kind !== "table" || !isMatrix(question)) return value;
-  return Object.fromEntries(Object.entries(asRecord(value) ?? {}).map(([row, marks]) => [row, selectedOptions(marks)]));
+  return Object.fromEntries(Object.entries(asRecord(value) ?? {}).map(([row, cells]) => [row, selectedOptions(cells)]));
 }
 
 function selectedOptions(value: TruthValue): TruthValue {

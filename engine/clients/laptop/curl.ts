@@ -121,8 +121,8 @@ function* printOutput({ stdout, stderr, code, notSimulated }: ToolResult): Steps
 
 function* handleWebRequest(request: WebOperation): Steps<WebOperationResult> {
   if (request.kind === "fetch") {
-    const outcome = yield* (request.order.isTimed === true ? timedFetch : fetch)(request.target, request.order);
-    yield* waitForSlowServer(outcome, request.order);
+    const outcome = yield* (request.options.isTimed === true ? timedFetch : fetch)(request.target, request.options);
+    yield* waitForSlowServer(outcome, request.options);
     return outcome;
   }
   if (request.kind === "read") return yield* readEntry(request.path);

@@ -9,54 +9,66 @@ import type { Store } from "./store.ts";
 /** Inputs whose effect the learner does not wait to see. */
 const UNSEEN_INPUTS: ReadonlySet<ClusterInput["kind"]> = new Set(["pace", "write", "settle"]);
 
+type Phase =
+  /** The learner has done nothing, so a command may have a precomputed result. */
+  | { readonly kind: "untouched"; readonly shown: PrecomputedCluster }
+  /** They have done something without such a result, so the start stays on the screen. */
+  | { readonly kind: "waiting"; readonly shown: PrecomputedCluster }
+  /** A precomputed command's result is shown. What follows is held back, because it could change that command's course. */
+  | { readonly kind: "ahead"; readonly shown: PrecomputedCluster; readonly held: (() => void)[] }
+  /** The worker has reached what is shown, so everything passes through. */
+  | { readonly kind: "live" };
+
 /** `startCluster` starts the real cluster, which must be untouched, and must send its events to the store that it is given. */
 export function startPrecomputed<Real extends Cluster>(
   { start, commands }: Precomputed,
   store: Store,
   startCluster: (store: Store) => Real,
 ): Real {
-  /** Undefined once the worker has caught up. */
-  let shown: PrecomputedCluster | undefined = start;
-  let isUntouched = true;
-  /** What follows a precomputed command waits for the worker to end it, because it could otherwise change its course. */
-  const held: (() => void)[] = [];
-  const inTurn = (action: () => void): void =>
-    void (shown === undefined || shown === start ? action() : held.push(action));
-
-  const show = (frame: SessionFrame, output: string): void =>
-    store.dispatch({ kind: "frame", frame, output, logKept: Infinity, logAdded: [], sideOutput: {} });
+  let phase: Phase = { kind: "untouched", shown: start };
+  const inTurn = (action: () => void): void => void (phase.kind === "ahead" ? phase.held.push(action) : action());
 
   const dispatch = (event: ClusterEvent): void => {
-    if (shown === undefined || event.kind !== "frame") return store.dispatch(event);
-    const hasCaughtUp = event.frame.ended >= shown.frame.ended;
-    const frame = hasCaughtUp ? event.frame : withoutMoment(store.state().frame ?? shown.frame);
-    if (hasCaughtUp) shown = undefined;
-    // The learner has read this output already.
-    store.dispatch({ ...event, frame, output: "" });
-    if (hasCaughtUp) for (const action of held.splice(0)) action();
+    const before = phase;
+    if (before.kind === "live" || event.kind !== "frame") return store.dispatch(event);
+    // The learner has read the worker's output already.
+    const show = (frame: SessionFrame): void => store.dispatch({ ...event, frame, output: "" });
+    const isBehind = event.frame.ended < before.shown.frame.ended;
+    if (isBehind) return show(withoutMoment(store.state().frame ?? before.shown.frame));
+    phase = { kind: "live" };
+    show(event.frame);
+    if (before.kind === "ahead") for (const action of before.held) action();
   };
   const cluster = startCluster({ ...store, dispatch });
 
   const send = (input: ClusterInput): void => {
     inTurn(() => cluster.send(input));
-    if (shown === undefined || input.kind === "pace") return;
-    const known = isUntouched ? findCommand(commands, input) : undefined;
-    isUntouched = false;
-    if (known !== undefined) return showSoon((shown = known));
-    if (!UNSEEN_INPUTS.has(input.kind)) showSoon({ ...shown, frame: awaitingEngine(shown.frame), output: "" });
+    if (phase.kind === "live" || input.kind === "pace") return;
+    const { shown } = phase;
+    if (phase.kind === "untouched") {
+      const result = findCommand(commands, input);
+      phase = result === undefined ? { kind: "waiting", shown } : { kind: "ahead", shown: result, held: [] };
+      if (result !== undefined) return showSoon(store, result);
+    }
+    if (!UNSEEN_INPUTS.has(input.kind)) showSoon(store, { ...shown, frame: awaitingEngine(shown.frame), output: "" });
   };
-  // A worker never replies before the caller has gone on, and the terminal relies on that.
-  const showSoon = ({ frame, output }: PrecomputedCluster): void => queueMicrotask(() => show(frame, output));
 
   const ask: Cluster["ask"] = (name, args) => {
-    if (shown === undefined || name !== "picture")
+    if (phase.kind === "live" || name !== "picture")
       return new Promise((resolve) => inTurn(() => resolve(cluster.ask(name, args))));
-    const value: ViewResult = { kind: "data", json: JSON.stringify(shown.picture), millis: 0 };
+    const value: ViewResult = { kind: "data", json: JSON.stringify(phase.shown.picture), millis: 0 };
     return Promise.resolve({ kind: "done", value: value as never });
   };
 
-  showSoon(start);
+  showSoon(store, start);
   return { ...cluster, send, ask };
+}
+
+/** A worker never replies before the caller has gone on, and the terminal relies on that. */
+function showSoon(store: Store, { frame, output }: PrecomputedCluster): void {
+  queueMicrotask(() =>
+    store.dispatch({ kind: "frame", frame, output, logKept: Infinity, logAdded: [], sideOutput: {} }),
+  );
 }
 
 function findCommand(commands: Precomputed["commands"], input: ClusterInput): PrecomputedCluster | undefined {

@@ -23,7 +23,7 @@ export interface UndoRequest extends Pick<CommandSummary, "index" | "line"> {
   readonly notes: Readonly<Record<"undone" | "alsoUndone" | "repeated", string>>;
 }
 
-export function isLook({ effect }: CommandSummary): boolean {
+export function isLook({ effect }: Pick<CommandSummary, "effect">): boolean {
   return effect === "looked" || effect === "saved";
 }
 

@@ -1,11 +1,9 @@
 import type { World } from "@workbook/engine";
 import { type Check, type Lab, simplestOf } from "@workbook/labs";
 import { homeFilesOf } from "../console/files.ts";
-import { isLook } from "../protocol/command-summary.ts";
 import type { LabState } from "./lab-state.ts";
 import { hasLoadFailed } from "./parts.ts";
 import { step } from "./run.ts";
-import { summarizeCommands } from "./summarize-commands.ts";
 
 /** Each wait is longer, so that a check that never holds here costs few looks. */
 const WAITS_MILLIS = [2000, 3000, 5000, 10_000, 15_000, 25_000];
@@ -22,17 +20,6 @@ export function settle(state: LabState, ids: readonly string[]): void {
     step(state, state.head.simulation.now + millis);
   }
   step(state, state.head.simulation.now + PICTURE_MILLIS);
-}
-
-/** A level is judged some time after its last command. That time passes in the learner's cluster too, so both show the same moment. */
-export function keepUpWithGrade(state: LabState): void {
-  const { level, takesCommands, play } = state.lab;
-  if (level === undefined || takesCommands !== true || state.running !== undefined || state.past !== undefined) return;
-  // A test run is drawn again after a look too.
-  const last = summarizeCommands(state).findLastIndex((command) => level.draws === "run" || !isLook(command));
-  const endedAt = state.typed.filter(({ command }) => command > 0)[last]?.to ?? -Infinity;
-  const judgedAt = endedAt + play.warmUpMillis + play.lengthMillis(simplestOf(state.lab));
-  if (state.head.simulation.now < judgedAt) step(state, judgedAt);
 }
 
 /** Only checks of a state are judged, because the others need the lab's faults. */

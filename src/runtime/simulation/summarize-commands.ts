@@ -18,8 +18,12 @@ const finished = new WeakMap<TypedCommand, Summary>();
 export function summarizeCommands({ head, typed, origin }: LabState): readonly CommandSummary[] {
   const indexes = commandIndexes(typed, origin);
   return typed.flatMap((entry, at) =>
-    entry.command === 0 ? [] : [{ ...(finished.get(entry) ?? summarize(head, entry)), index: indexes[at] ?? 0 }],
+    entry.command === 0 ? [] : [{ ...summaryOf(head, entry), index: indexes[at] ?? 0 }],
   );
+}
+
+export function summaryOf(world: World, entry: TypedCommand): Summary {
+  return finished.get(entry) ?? summarize(world, entry);
 }
 
 function summarize(world: World, entry: TypedCommand): Summary {

@@ -40,7 +40,7 @@ test("the list of first clicks has what each series' first picture offers", asyn
     clicks[lab.id] = (await level.look()).buttons;
     level.close();
   }
-  await expect(`${JSON.stringify(clicks, undefined, 2)}\n`).toMatchFileSnapshot("./first-clicks.json");
+  await expect(`${JSON.stringify(clicks, undefined, 2)}\n`).toMatchFileSnapshot("./first-clicks.snapshot.json");
 });
 
 const compared = gradesKnownAnswers() ? labs.filter(isAidedLevel) : firstLevels;

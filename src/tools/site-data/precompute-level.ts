@@ -15,11 +15,12 @@ import type { SessionFrame } from "../../runtime/protocol/session.ts";
 import { givenFilesOf } from "../../workbench/files/lab-files.ts";
 import { evaluateNow } from "../../workbench/worker/evaluate.ts";
 import { createHost } from "../../workbench/worker/host.ts";
-import firstClicks from "./first-clicks.json" with { type: "json" };
+import firstClicks from "./first-clicks.snapshot.json" with { type: "json" };
 
 /**
- * By level, the parts of its untouched picture that can be clicked. Only the drawing's component knows them, so
- * `precompute-level.test.ts` writes this list. It has the first level of each series, which most links lead to.
+ * By level, the parts of its untouched picture that can be clicked. Only the drawing's component knows them, so the
+ * list is a snapshot of `precompute-level.test.ts`, which `npm test -- PATH -u` rewrites. It has the first level of each
+ * series, which most links lead to.
  */
 const FIRST_CLICKS: Readonly<Record<string, readonly Target[]>> = firstClicks;
 

@@ -17,7 +17,7 @@ import { loadNotice, printLoadNotice, undoOnLoadFailure } from "../../runtime/si
 import { momentOf } from "../../runtime/simulation/moment.ts";
 import { recordingOf } from "../../runtime/simulation/recording.ts";
 import { dropCommands, interruptSideTerminal, interruptCommand } from "../../runtime/simulation/run.ts";
-import { keepUpWithGrade } from "../../runtime/simulation/settle.ts";
+import { keepUpWithGrade } from "../../runtime/simulation/keep-up-with-grade.ts";
 import { endVisit, shownState } from "../../runtime/simulation/visit.ts";
 import { handleMessage } from "./handle-message.ts";
 import { publish } from "./publish.ts";

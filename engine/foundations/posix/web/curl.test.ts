@@ -17,6 +17,6 @@ test.each([
   const answer = { kind: "http", status, latencyMillis: 0, location: "/new" } as const;
   const step = running.next({ kind: "got", ip: "192.0.2.1", answer });
   if (step.done === true || step.value.kind !== "fetch") throw new Error("curl did not follow the redirect");
-  const { method = "GET", body, headers } = step.value.order;
+  const { method = "GET", body, headers } = step.value.options;
   expect([method, body, headers["content-type"]]).toEqual(expected);
 });

@@ -66,14 +66,14 @@ export interface WebRequestOptions {
   readonly keepAlive?: { readonly connection: string; readonly isLast?: true } | undefined;
 }
 
-export function exchangeOf({ authority, port, path, isTls }: WebTarget, order: WebRequestOptions): Exchange {
+export function exchangeOf({ authority, port, path, isTls }: WebTarget, options: WebRequestOptions): Exchange {
   const {
     timeLimitMillis: _patienceMillis,
     isTimed: _isTimed,
     limitsOnlyConnect: _limitsOnlyConnect,
     keepAlive,
     ...sent
-  } = order;
+  } = options;
   return { kind: "http", port, path, isTls, host: authority, ...sent, ...keepAlive };
 }
 
@@ -118,7 +118,7 @@ type Attempt =
   | { readonly kind: "got"; readonly ip: string; readonly answer: FetchResponse };
 
 export type WebOperation =
-  | { readonly kind: "fetch"; readonly target: WebTarget; readonly order: WebRequestOptions }
+  | { readonly kind: "fetch"; readonly target: WebTarget; readonly options: WebRequestOptions }
   | { readonly kind: "read"; readonly path: string }
   /** Answered by `written`. */
   | { readonly kind: "write"; readonly path: string; readonly text: string };
@@ -145,20 +145,21 @@ const DOWNLOADS = {
 };
 
 /** Every response has a status line, and none to HEAD has a body, whatever its server models. */
-function* fetch(target: WebTarget, order: WebRequestOptions): WebSteps<FetchOutcome> {
-  const outcome = yield* send(target, order);
+function* fetch(target: WebTarget, options: WebRequestOptions): WebSteps<FetchOutcome> {
+  const outcome = yield* send(target, options);
   if (outcome.kind !== "got" || outcome.answer.kind !== "http") return outcome;
   const { head, ...response } = outcome.answer;
   const statusLine = `HTTP/1.1 ${response.status} ${HTTP_REASON_PHRASES[response.status] ?? ""}`;
   const answer = {
     ...response,
-    head: head ?? (order.showsHead === true ? [statusLine, "workbook: not simulated: the headers of this server"] : []),
-    ...(order.method === "HEAD" && { body: "" }),
+    head:
+      head ?? (options.showsHead === true ? [statusLine, "workbook: not simulated: the headers of this server"] : []),
+    ...(options.method === "HEAD" && { body: "" }),
   };
   return { ...outcome, answer };
 }
 
-function* send(target: WebTarget, order: WebRequestOptions): WebSteps<FetchOutcome> {
+function* send(target: WebTarget, options: WebRequestOptions): WebSteps<FetchOutcome> {
   const file = (["key", "flannel"] as const).find((name) => DOWNLOADS[name].test(target.host + target.path));
   if (file !== undefined)
     return {
@@ -166,9 +167,13 @@ function* send(target: WebTarget, order: WebRequestOptions): WebSteps<FetchOutco
       ip: "192.0.2.1",
       answer: { kind: "http", status: 200, latencyMillis: 0, body: downloads[file] },
     };
-  const answer = yield { kind: "fetch", target, order };
-  if (answer.kind === "got" && "latencyMillis" in answer.answer && answer.answer.latencyMillis > responseLimit(order)) {
-    const timing = { lookupMillis: 0, ...answer.timing, totalMillis: responseLimit(order) };
+  const answer = yield { kind: "fetch", target, options };
+  if (
+    answer.kind === "got" &&
+    "latencyMillis" in answer.answer &&
+    answer.answer.latencyMillis > responseLimit(options)
+  ) {
+    const timing = { lookupMillis: 0, ...answer.timing, totalMillis: responseLimit(options) };
     return { ...answer, answer: { kind: "silent" }, timing };
   }
   return answer.kind === "got" || answer.kind === "not-simulated" || answer.kind === "unknown"
@@ -206,18 +211,18 @@ export interface RedirectChain {
  */
 export function* fetchWithRedirects(
   first: WebTarget,
-  order: WebRequestOptions,
+  options: WebRequestOptions,
   follow?: (target: WebTarget) => WebTarget,
-  withoutBody: WebRequestOptions = order,
+  withoutBody: WebRequestOptions = options,
 ): WebSteps<RedirectChain> {
-  let last: RedirectHop = { target: first, outcome: yield* fetch(first, order) };
+  let last: RedirectHop = { target: first, outcome: yield* fetch(first, options) };
   const hops = [last];
   if (follow === undefined) return { hops, last };
   for (let to = locationOf(last); to !== undefined; to = locationOf(last)) {
     if (hops.length > REDIRECTS_MAX)
       return { hops, last: { target: first, outcome: { kind: "not-simulated", what: "more than 50 redirects" } } };
     const target: WebTarget = to.startsWith("/") ? { ...last.target, path: to } : follow(targetOf(to));
-    last = { target, outcome: yield* fetch(target, hops.every(keepsBody) ? order : withoutBody) };
+    last = { target, outcome: yield* fetch(target, hops.every(keepsBody) ? options : withoutBody) };
     hops.push(last);
   }
   return { hops, last };

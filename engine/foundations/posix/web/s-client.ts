@@ -39,7 +39,7 @@ export function* sClient({ words }: WebCall): WebSteps<ToolResult> {
   const outcome = yield {
     kind: "fetch",
     target: { ...target, authority: name },
-    order: { headers: {}, trusts, tls: { ...versions, isHandshakeOnly: true, ignoresVerification: true } },
+    options: { headers: {}, trusts, tls: { ...versions, isHandshakeOnly: true, ignoresVerification: true } },
   };
   if (outcome.kind === "not-simulated") return notSimulated(COMMAND, outcome.what);
   if (outcome.kind !== "got") return notSimulated(COMMAND, `the error for the unknown host ${target.host}`);

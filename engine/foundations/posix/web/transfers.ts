@@ -34,7 +34,7 @@ export function* withKeepAlive<Result>(
   while (step.done !== true) {
     const operation = step.value;
     const isShared = operation.kind === "fetch" && serverOf(operation.target) === keepAlive?.connection;
-    step = transfer.next(yield isShared ? { ...operation, order: { ...operation.order, keepAlive } } : operation);
+    step = transfer.next(yield isShared ? { ...operation, options: { ...operation.options, keepAlive } } : operation);
   }
   return step.value;
 }

@@ -1,5 +1,5 @@
 // Runs wget and curl against a container's resolver, network and disk. Not modeled: the time spent waiting for an
-// unresponsive server.
+// unresponsive server. The tools are generators that ask for each request and file, and this module performs those.
 import { MISSING } from "../../../foundations/posix/files/files.ts";
 import { runSynchronously } from "../../../foundations/posix/tool.ts";
 import { filesIn, writeFile } from "../files/host-files.ts";
@@ -39,7 +39,7 @@ function performOperation(operation: WebOperation, call: AppletCall, context: Ta
   if (operation.kind === "fetch")
     return isProxied(operation.target, call)
       ? { kind: "not-simulated", what: "a proxy from the environment" }
-      : fetch(operation.target, operation.order, context);
+      : fetch(operation.target, operation.options, context);
   const path = absolutePath(call.workingDirectory, operation.path);
   if (operation.kind === "write")
     return {
@@ -60,7 +60,8 @@ function isProxied({ host, isTls }: WebTarget, { environment }: AppletCall): boo
 }
 
 function fetch(target: WebTarget, options: WebRequestOptions, context: TaskContext): FetchOutcome {
-  const clock = (): number => (options.isTimed === true ? (context.inside?.clock() ?? 0) : 0);
+  const { inside: network } = context;
+  const clock = (): number => (options.isTimed === true ? (network?.clock() ?? 0) : 0);
   const startedAt = clock();
   const found = target.ip === undefined ? resolve(target.host, context) : ({ kind: "address", ip: target.ip } as const);
   const lookupMillis = clock() - startedAt;
@@ -69,10 +70,11 @@ function fetch(target: WebTarget, options: WebRequestOptions, context: TaskConte
 }
 
 function request(ip: string, target: WebTarget, options: WebRequestOptions, context: TaskContext): FetchOutcome {
-  context.publish?.(context.disk);
-  const answer = context.inside?.fetch(ip, exchangeOf(target, options), options.timeLimitMillis) ?? {
-    kind: "unreachable",
-  };
+  const { inside: network, publish: shareDisk } = context;
+  // The server may run in this container, and must then see the files that the command has written so far.
+  shareDisk?.(context.disk);
+  const exchange = exchangeOf(target, options);
+  const answer = network?.fetch(ip, exchange, options.timeLimitMillis) ?? { kind: "unreachable" };
   if ("latencyMillis" in answer)
     context.waitedMillis = (context.waitedMillis ?? 0) + Math.min(answer.latencyMillis, responseLimit(options));
   return answer.kind === "not-simulated" ? answer : { kind: "got", ip: shownIp(target.host, ip), answer };

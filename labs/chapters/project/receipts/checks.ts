@@ -1,3 +1,5 @@
+// The stage's two background jobs: a worker sends a receipt for each order, and a CronJob sends a report to the warehouse.
+// Each must be on time, and a report must not hang when the warehouse does.
 import { shopHealthOf, type Stored } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { always, atTheEnd } from "../../../checks/temporal.ts";
@@ -10,8 +12,11 @@ const REPORT_SECONDS = 135;
 const RECEIPT_SECONDS = 30;
 const WAREHOUSE = "http://192.0.2.25/reports";
 
+const DEADLINES = { receiptSeconds: RECEIPT_SECONDS, reportSeconds: REPORT_SECONDS };
+
 export const code: LabCode = {
-  limits: { limits: { receiptSeconds: RECEIPT_SECONDS, reportSeconds: REPORT_SECONDS } },
+  // The drawing `shop` gets these as its option `limits`.
+  limits: { limits: DEADLINES },
   checks: {
     receipts: always(findMissingReceipt),
     "report-hangs": always(findHungReport),

@@ -13,7 +13,7 @@ import { createLabState, type LabState } from "../../../runtime/simulation/lab-s
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
 import { restoreFromCommands } from "../../../runtime/simulation/moment.ts";
 import { interruptCommand, startCommand, step, write } from "../../../runtime/simulation/run.ts";
-import { keepUpWithGrade } from "../../../runtime/simulation/settle.ts";
+import { keepUpWithGrade } from "../../../runtime/simulation/keep-up-with-grade.ts";
 import { advanceClock, fastForwardOf } from "../../../runtime/simulation/speed.ts";
 import { summarizeCommands } from "../../../runtime/simulation/summarize-commands.ts";
 import { manualsOf } from "../../kubectl/manuals.ts";

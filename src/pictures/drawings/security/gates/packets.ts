@@ -15,18 +15,25 @@ export interface Opening {
   readonly reply: string | undefined;
 }
 
+/** The trace describes a packet as tcpdump prints it: `4242+ A? web. (21)` or `Flags [S], length 0`. */
+const ADDRESS_QUERY = / A\? (\S+)\. /;
+const SYN = "Flags [S]";
+
+/** An exchange is a packet with all that it causes, and a hop is one step of one of those packets. */
 export function openingsOf({ start, execution }: RecordedRun): readonly Opening[] {
   return viewFacts.network(execution.world, start.simulation.trace?.line.id).exchanges.flatMap(({ id, hops }) => {
-    const ipHops = hops.filter(({ after }) => after.protocol !== "ARP");
-    const [first] = ipHops;
-    if (first === undefined) return [];
-    const query = / A\? (\S+)\. /.exec(first.after.summary)?.[1];
-    if (query === undefined && !first.after.summary.includes("Flags [S]")) return [];
-    const { after } = ipHops.findLast(({ packet }) => packet === first.packet) ?? first;
-    const [source] = first.after.source.split(":");
-    const [called] = first.after.destination.split(":");
-    const [destination, port = ""] = (after.inner ?? after).destination.split(":");
-    const reply = ipHops.find(({ namespace, decision }) => namespace === first.namespace && decision === "delivered");
-    return [{ id, source, called, destination, port, query, reply: reply?.after.summary }];
+    const ipHops = hops.filter((hop) => hop.after.protocol !== "ARP");
+    const [firstHop] = ipHops;
+    if (firstHop === undefined) return [];
+    const asSent = firstHop.after;
+    const query = ADDRESS_QUERY.exec(asSent.summary)?.[1];
+    if (query === undefined && !asSent.summary.includes(SYN)) return [];
+    const atLastHop = (ipHops.findLast(({ packet }) => packet === firstHop.packet) ?? firstHop).after;
+    const [source] = asSent.source.split(":");
+    const [called] = asSent.destination.split(":");
+    // A packet that is dropped in a tunnel is still inside another.
+    const [destination, port = ""] = (atLastHop.inner ?? atLastHop).destination.split(":");
+    const replyHop = ipHops.find((hop) => hop.namespace === firstHop.namespace && hop.decision === "delivered");
+    return [{ id, source, called, destination, port, query, reply: replyHop?.after.summary }];
   });
 }
