@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { grade } from "../grading/grade.ts";
 import { compileLab, type CustomLab } from "./compile.ts";
 import { LAB_SCHEMA_V1 } from "./upgrade/schema-v1.ts";
+import { labFormatText } from "./text/catalog.ts";
 
 const HEAD = "schema: workbook.lab/v1\nanswer: commands\n";
 const PUBLISHED = new URL("../../static/schema/workbook.lab.v1.json", import.meta.url);
@@ -60,7 +61,7 @@ test.each([
   [checks("object: node/worker-1, namespace: shop"), /namespace: node has none/],
   [checks("objects: pods"), /needs the field cel/],
   [checks("traffic: users"), /unknown name "users"/],
-  [`${ANY}    guard: true\n`, /at least one check must not be a guard/],
+  [`${ANY}    guard: true\n`, labFormatText.onlyGuards()],
   [`${ANY}    when: always\n`, /durationSeconds is required/],
   [`${ANY}    when: eventually\ndurationSeconds: 20\n`, /needs the field withinSeconds/],
   [`${ANY}${ANY.replace("checks:\n", "")}`, /^lab.yaml:8:5:checks\[1\].id: one is used twice/],

@@ -11,6 +11,7 @@ import { compileLab } from "./compile.ts";
 import { applyDiff, splitCommands } from "./edits.ts";
 import { parseChapter } from "./parse-chapter.ts";
 import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./schema/schema.ts";
+import { labFormatText } from "./text/catalog.ts";
 
 const DEFINITION = `schema: workbook.lab/v2
 answer: commands
@@ -78,7 +79,7 @@ test("a teacher's predictions are compared with a stated answer and with a CEL e
 
 test.each([
   ["answer: replica-set", "answer: pod", 'lab.yaml:6: predictions[0].answer: unknown name "pod"'],
-  [", answer: replica-set", "", "lab.yaml:6: predictions[0]: needs an answer, or a run that observes it"],
+  [", answer: replica-set", "", `lab.yaml:6: predictions[0]: ${labFormatText.needsAnswer()}`],
   [", unit: count", "", "lab.yaml:7: predictions[1]: the field unit is required with number"],
   ["observe: pods", "observe: pod", 'lab.yaml:12: runs[0].steps[2].observe: unknown name "pod"'],
   ["size(stdout", "size(output", "lab.yaml:12: runs[0].steps[2].cel: CEL, at 1:6"],
@@ -93,7 +94,7 @@ test.each([
     "code: true",
     "lab.yaml:17: checks[2].code: needs a checks.ts",
   ],
-  [", equals: 3", "", "lab.yaml:17: checks[2].conditions[0].field: needs one of equals, image and matches"],
+  [", equals: 3", "", `lab.yaml:17: checks[2].conditions[0].field: ${labFormatText.needsOneTest()}`],
   ["equals: 3", "matches: '(3'", "lab.yaml:17: checks[2].conditions[0].matches: Invalid regular expression"],
   ["equals: 3", "equals: 3, cel: 'true'", "lab.yaml:17: checks[2].conditions[0].cel: has no effect with field"],
   ["equals: 3", "equals: 3, message: other", "text/en.yaml:8: messages: needs an entry for other"],
@@ -260,7 +261,7 @@ phrases: { typed: "none of {found} commands" }
   test.each([
     ["size(before.pods)", "size(before.pots)", 'unknown resource type "pots"'],
     ['last: event.verb == "create binding", ', "", "CEL, at 1:1"],
-    [", limitSeconds: 10", "", "until and limitSeconds need each other"],
+    [", limitSeconds: 10", "", labFormatText.untilAndLimit()],
     ["phrase: typed", "phrase: other", "needs an entry for other"],
     ["checks: [served]", "checks: [serve]", 'unknown name "serve"'],
     ["settleSeconds: 30\n", "", "needs the field settleSeconds"],

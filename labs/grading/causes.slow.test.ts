@@ -6,6 +6,9 @@ import type { Report } from "../model/report.ts";
 import { sentenceOf } from "../text/lookup.ts";
 import { grade, prepare, reportOfStopped } from "./grade.ts";
 import { starterOf } from "./stage.ts";
+import english from "../text/en.json" with { type: "json" };
+
+const { messages } = english;
 
 function grader(id: string): (change: (solution: Submission, lab: Lab) => Partial<Submission>) => Report {
   const lab = labOf(id) as Lab;
@@ -70,7 +73,7 @@ describe("an error", () => {
   test("of the apply appears once", () => {
     const [first, ...others] = observed(service(() => ({ files: { "service.yaml": "a: [" } })));
     expect(first).toMatch(/^service.yaml: On line \d, expected a value/);
-    expect(new Set(others)).toEqual(new Set(["not checked, because the files could not be applied"]));
+    expect(new Set(others)).toEqual(new Set([messages["not-applied"].observed]));
   });
 
   test("of a typed command keeps its cause, however long it is", () => {
@@ -196,9 +199,9 @@ test("a limit that stops a grade is named in plain words", () => {
 });
 
 test.each([
-  ["MemoryBytesMax 1", /^The answer may still be right/],
-  ["EngineFailed an invariant", /^The answer was not judged, because the simulation failed/],
-  ["RunsDiffer: schedule 0", /^The answer was not judged, because the simulation failed/],
+  ["MemoryBytesMax 1", messages["limit-reached"].next],
+  ["EngineFailed an invariant", messages["simulation-failed"].next],
+  ["RunsDiffer: schedule 0", messages["simulation-failed"].next],
 ])("the advice after %s does not blame the answer", (limit, advice) => {
   const { id, findings } = reportOfStopped(labOf("services/fix-a-service") as Lab, { seed: 1, count: 1 }, limit);
   expect(sentenceOf(id, findings[0]!).message).toMatch(advice);

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { cliText } from "./text.ts";
 
 const program = join(import.meta.dirname, "bin.mjs");
 
@@ -26,12 +27,12 @@ test.each([
   ["grade no-such-folder", 2, /^workbook: no-such-folder: cannot read the folder: no such file or directory\n$/],
   ["grade --lab no/lab .", 2, /no lab "no\/lab"; "workbook list" shows all/],
   ["grade --seeds 3 --help", 0, /^$/],
-  ["grade ''", 2, /expected a folder, found an empty name/],
+  ["grade ''", 2, cliText.emptyName()],
   ["compare no-such-folder another", 2, /usage: workbook compare/],
   ["verify no/lab", 2, /no\/lab/],
   ["replay no-such-file", 2, /no-such-file: cannot be read: no such file or directory/],
   ["start slow-starter", 2, /no lab "slow-starter"; did you mean probes\/slow-starter\?/],
-  ["start probes/slow-starter ''", 2, /expected a folder, found an empty name/],
+  ["start probes/slow-starter ''", 2, cliText.emptyName()],
   ["why pod/none --lab no/lab", 2, /no\/lab|usage|unknown/i],
   ["nonsense", 2, /unknown command "nonsense"/],
   ["help nonsense", 2, /unknown command "nonsense"/],

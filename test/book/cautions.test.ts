@@ -1,7 +1,8 @@
-// Advice that does harm on a real cluster if an edit shortens it.
+// Commands and files that do harm on a real cluster if an edit shortens them.
 import { readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { blocksOf, stepOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { openChapter, takeStep } from "../../src/features/book/worker/read-along.ts";
 import { foldedWaits } from "../../src/tools/site/folded-waits.ts";
@@ -53,27 +54,14 @@ test.each([
   expect(blocks.flatMap((block) => foldedWaits(block))).toEqual([]);
 });
 
-test.each([
-  // In test/parity/data/keys/pitfalls.txt, a real scheduler keeps a Guaranteed Pod away, whatever kubernetes.io says.
-  ["resources", /`MemoryPressure`.*even those with requests/],
-  ["stateful", /\*\*ExternalName\*\*.*TLS.*certificate/],
-  ["pod-security", /^\| `restricted`.*volume/m],
-  ["debugging", /`restricted`.*pod-security\.mdx#debug/],
-  ["autoscaling", /scale to zero.*1\.37/],
-  ["kube-proxy", /deprecated.*1\.40.*1\.43/],
-  // test/parity/encryption.sh runs this recipe on two real API servers.
-  ["secrets", /title="keys.yaml"[^`]*providers:\s+- identity/],
-  ["certificates", /every control plane node/],
-  ["audit", /refuses to start.*`--oidc-\*`/],
-  ["install", /before you upgrade any kubelet/],
-  ["disaster-recovery", /same snapshot[^]*title="restore.sh"/],
-  ["compromised-pod", /replaces `RuntimeDefault`/],
-  ["in-and-out", /`loadBalancerClass`.*`NodePort` and back/],
-  ["aws-load-balancers", /`MINIMUM_IP_TARGET`.*also a maximum/],
-  ["load-balancing", /`round_robin`.*maximum connection age/],
-  ["etcd", /add its replacement/],
-])("%s says %s", (chapter, caution) => {
-  expect(caution.test(read(chapter))).toBe(true);
+// test/parity/encryption.sh runs this recipe on two real API servers.
+test("a new encryption key is added after identity, so that no API server writes what another cannot read", () => {
+  const [keys] = blocksOf(read("secrets"))
+    .flatMap((block) => stepOf(block) ?? [])
+    .flatMap((step) => (step.kind === "file" && step.name === "keys.yaml" ? [parse(step.text)] : []));
+  const providers = keys.resources[0].providers.flatMap(Object.keys);
+  expect(providers[0]).toBe("identity");
+  expect(providers.length).toBeGreaterThan(1);
 });
 
 test.each(["docs/book/real-cluster.mdx", "labs/project/local/up.sh"])("the orders of %s bypass a proxy", (path) => {

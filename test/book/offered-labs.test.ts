@@ -43,14 +43,14 @@ test.each(["README.md", "README.zh-Hans.md"])("%s gives the number of offered la
   expect([...new Set(read(path).match(/\d+(?= labs| 个实验)/g))]).toEqual([String(offered.length)]);
 });
 
-test("both READMEs say how many labs define faults or are stages", () => {
+test.each(["README.md", "README.zh-Hans.md"])("%s counts the labs that define faults or are stages", (readme) => {
   const definesFaults = (id: string) =>
     globSync(`labs/chapters/${id}/{lab.yaml,checks.ts}`, { cwd: top }).some((path) =>
       /^ {0,2}faults:/m.test(read(path)),
     );
   const { length } = labs.filter(({ id, stage }) => stage !== undefined || definesFaults(id));
-  expect(read("README.md")).toContain(`Of these, ${length} test`);
-  expect(read("README.zh-Hans.md")).toContain(`其中 ${length} 个`);
+  const [paragraph] = /^.*`faults`.*$/m.exec(read(readme)) ?? [];
+  expect(paragraph?.match(/\d+/g)).toContain(String(length));
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type WorkbookResult, runWorkbook } from "./run-workbook.ts";
+import { cliText } from "../../src/cli/text.ts";
 
 let home = "";
 beforeAll(() => {
@@ -271,7 +272,7 @@ describe("replay", () => {
 
   test.each([
     [{ topology: 1 }, '"topology" has no list of nodes'],
-    [{ inputs: [1] }, '"inputs" is not a list of inputs'],
+    [{ inputs: [1] }, cliText.recordingEntry({ number: 1 })],
     [{ now: "soon" }, '"now" is not a whole number'],
   ])("a damaged recording is none: %j", async (damage, complaint) => {
     const whole = { engineVersion: "0.1.0", topology: { nodes: [] }, seed: 1, inputs: [], steps: 1, now: 1 };

@@ -8,6 +8,7 @@ import { exerciseNamed } from "../../src/cli/assignment/exercise.ts";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
 import { ROOT } from "../../src/cli/root.ts";
 import { performAll } from "../../src/cli/threads/pool.ts";
+import { cliText } from "../../src/cli/text.ts";
 
 // The real tasks, in this thread: a worker would spend seconds loading the engine for each command.
 vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
@@ -142,7 +143,7 @@ test("only attempted work is annotated, at the line of the answer", async () => 
 test.each([
   ["name\nada\n", "bad.csv:1: expected a header row"],
   ["directory\nada\n\nada\n", 'bad.csv:4: "ada" is listed twice'],
-  ["directory\n../solved\n", "bad.csv:2: expected the name of a directory"],
+  ["directory\n../solved\n", `bad.csv:2: ${cliText.rosterDirectory({ directory: "../solved" })}`],
   ['directory,name\nada,"L, Ada"\nben\n', "bad.csv:3: expected 2 columns, found 1"],
   ['directory\n"ada\n', "bad.csv:2: a quoted field"],
 ])("the roster %j is refused with its line", async (text, message) => {

@@ -1,26 +1,28 @@
-import { explainSlip, grade, labOf, labs, sentenceOf, wordsFrom } from "@workbook/labs";
+import { explainSlip, fill, grade, labOf, labs, sentenceOf, wordsFrom } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { parseSubmission } from "../../src/cli/submission/submission.ts";
 
-const explain = (text: string) => explainSlip("a.json", text, wordsFrom(undefined).common.phrases)?.text;
+const { phrases } = wordsFrom(undefined).common;
+const explain = (text: string) => explainSlip("a.json", text, phrases)?.text;
+const slip = (id: string, line: number, character = "") => fill(phrases[`slip-json-${id}`], { line, character });
 
 test.each([
-  ['{\n"a": 1,\n}', "Line 2 has a comma after the last item"],
-  ['{"a": [\n1,\n\n]}', "Line 2 has a comma after the last item"],
-  ['{\r\n"a": 1\r\n"b": 2}', "A comma is missing on line 2"],
-  ['{"a": [{}\n{}]}', "A comma is missing on line 1"],
-  ['{\n"a": 1 // one\n}', "Line 2 has a comment"],
-  ["# pods\n{}", "Line 1 has a comment"],
-  ["{\n'a': 1}", "Line 2 has text without double quotes"],
-  ['{\n"a": true1}', "Line 2 has an unexpected `1`"],
-  ['{\n"a": text}', "Line 2 has text without double quotes"],
-  ['{\n"a": 10.0.0.0/8}', "Line 2 has text without double quotes"],
-  ['{\n"a": “b”}', "Line 2 has text without double quotes"],
-  ['{\n"a": "b\n}', "A string on line 2 has no closing quote"],
-  ['{\n"a": {}\n\n', "The file ends on line 2"],
-  ['{\n"a" 1}', "Line 2 has an unexpected `1`"],
-  ["{}\n}", "Line 2 has an unexpected `}`"],
-  ['{\n\u00a0"a": 1}', "Line 2 has an unexpected `U+00A0`"],
+  ['{\n"a": 1,\n}', slip("trailing-comma", 2)],
+  ['{"a": [\n1,\n\n]}', slip("trailing-comma", 2)],
+  ['{\r\n"a": 1\r\n"b": 2}', slip("missing-comma", 2)],
+  ['{"a": [{}\n{}]}', slip("missing-comma", 1)],
+  ['{\n"a": 1 // one\n}', slip("comment", 2)],
+  ["# pods\n{}", slip("comment", 1)],
+  ["{\n'a': 1}", slip("quotes", 2)],
+  ['{\n"a": true1}', slip("character", 2, "1")],
+  ['{\n"a": text}', slip("quotes", 2)],
+  ['{\n"a": 10.0.0.0/8}', slip("quotes", 2)],
+  ['{\n"a": “b”}', slip("quotes", 2)],
+  ['{\n"a": "b\n}', slip("string", 2)],
+  ['{\n"a": {}\n\n', slip("end", 2)],
+  ['{\n"a" 1}', slip("character", 2, "1")],
+  ["{}\n}", slip("character", 2, "}")],
+  ['{\n\u00a0"a": 1}', slip("character", 2, "U+00A0")],
 ])("the slip in %j is named", (text, sentence) => {
   expect(explain(text)).toContain(sentence);
 });
@@ -42,14 +44,14 @@ test.each(files)("%s names the line of a slip in %s", (id, path) => {
   const [failure] = grade(lab, { ...lab.solution, files: { [path]: text } }, { count: 1 }).findings.filter(
     ({ passed }) => !passed,
   );
-  expect(sentenceOf(id, failure!).observed).toBe(`${path}: Line 2 has a comment, which JSON does not allow`);
+  expect(sentenceOf(id, failure!).observed).toBe(`${path}: ${slip("comment", 2)}`);
   expect(failure!.facts).toMatchObject({ file: path, fileLine: 2 });
 });
 
 test("the command line refuses a missing comma in JSON's words, and grades a trailing one", () => {
   const read = (text: string) =>
     parseSubmission({ path: "a", files: { "pods.json": text }, unreadable: new Map() }, "ip-classes/private-routes");
-  expect(() => read('{\n"a": "b"\n"c": 1}')).toThrow("JSON does not parse: A comma is missing on line 2");
+  expect(() => read('{\n"a": "b"\n"c": 1}')).toThrow(`JSON does not parse: ${slip("missing-comma", 2)}`);
   expect(read('{"a": 1,}').submission.files).toEqual({ "pods.json": '{"a": 1,}' });
 });
 

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { findNextLines } from "../../src/features/lab/model/editing/next-lines.ts";
 import { choosePresentation } from "../../src/features/lab/reply/presentation.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
+import { levelText } from "../../src/features/lab/text/level.ts";
 
 const lab = labOf("termination/save-the-requests")!;
 const { path, text: starter } = lab.files[0]!;
@@ -100,9 +101,11 @@ test("a partial repair gets no tick, and is called closer once", async () => {
   expect(`${lead} ${text}`.match(/Closer/g)).toHaveLength(1);
 });
 
+const lacksSemicolon = (line: number) => new RegExp(`^${RegExp.escape(levelText.nginxSemicolon({ line }))}$`);
+
 test.each([
-  ["load-balancing/slow-pod", "\n  \n", "\n  least_conn\n", /^Line 3 needs a semicolon at its end\.$/],
-  ["load-balancing/slow-pod", "weight=1;", "weight=1", /^Line 4 needs a semicolon at its end\.$/],
+  ["load-balancing/slow-pod", "\n  \n", "\n  least_conn\n", lacksSemicolon(3)],
+  ["load-balancing/slow-pod", "weight=1;", "weight=1", lacksSemicolon(4)],
   ["load-balancing/slow-pod", "\n  \n", "\n  least_con;\n", /^nginx cannot read line 3: unknown directive .*\.$/],
   ["load-balancing/slow-pod", "\n  \n", "\n  ip_hash on;\n", /^nginx cannot read line 3: invalid number .*\.$/],
   ["cni/four-at-once", '"bridge",', '"bridge"', /^[^\n]*line 5[^\n]*\.$/],

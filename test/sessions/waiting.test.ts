@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { explainWait } from "../../src/workbench/terminal/explain-wait.ts";
 import { type LocalSession, startLocal } from "../../src/worker/local.ts";
+import { waitingText } from "../../src/workbench/text/waiting.ts";
 
 function sentenceOf(session: LocalSession): string | undefined {
   const wait = session.state().frame?.wait;
@@ -31,9 +32,9 @@ test.each([
   ["", "ssh worker-1 curl 10.99.0.9", "the other machine"],
   ["", "kubectl create deployment typo --image=httpd:24; kubectl rollout status deploy/typo", "the rollout"],
   ["", "timeout 600 kubectl wait --for delete pod/shop --timeout=1h", "waiting for `delete`"],
-  [HOLD, "kubectl delete configmap held", "`held` cannot be deleted while it has a finalizer (`example.com/a`)"],
+  [HOLD, "kubectl delete configmap held", waitingText.finalizers({ name: "held", holder: "example.com/a" })],
   [HOLD, "kubectl delete configmap held --wait=false; sleep 600", "`sleep` is waiting"],
-  [STUBBORN, "kubectl delete pod slow", "the kubelet to stop the Pod `slow`"],
+  [STUBBORN, "kubectl delete pod slow", waitingText.pod({ name: "slow" })],
   [GUARDED, "kubectl drain -l kubernetes.io/os --pod-selector=app=web", "does not allow evicting the Pod `web-"],
 ])("%#: the page says why %s %s waits, and how to stop it", (before, line, reason) => {
   const session = startLocal("first-steps/run-a-pod");

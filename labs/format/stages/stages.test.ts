@@ -11,6 +11,7 @@ import { referenceTrials } from "../../verify/lab-trials.ts";
 import { trialGrader } from "../../verify/trial-grader.ts";
 import { buildChapter, type ChapterSource } from "../build-chapter.ts";
 import { parseChapter } from "../parse-chapter.ts";
+import { labFormatText } from "../text/catalog.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -170,9 +171,9 @@ test.each([
     "one/lab.yaml",
     "project: maps",
     "project: two",
-    "one/lab.yaml:3:1: project: another lab or project is already named two",
+    `one/lab.yaml:3:1: project: ${labFormatText.projectTaken({ name: "two" })}`,
   ],
-  ["one/lab.yaml", "[deploy/]", "[a.yaml]", "one/lab.yaml:4:12: editable[0]: in a stage, expected a directory"],
+  ["one/lab.yaml", "[deploy/]", "[a.yaml]", `one/lab.yaml:4:12: editable[0]: ${labFormatText.notDirectory()}`],
   ["zero/lab.yaml", "setUp: []", "editable: [other/]", "zero/lab.yaml:4:1: editable: must still list deploy/"],
   ["zero/lab.yaml", "amends: [b]", "seed: 1", "zero/lab.yaml:8:7: checks[0].id: an earlier stage defines b"],
   ["zero/lab.yaml", "[given]", "[gone]", 'zero/lab.yaml:5:11: retires[0]: unknown name "gone"'],
@@ -199,7 +200,7 @@ test.each([
     "two/text/en.yaml",
     "messages: { a",
     "messages: { b: { expected: x }, a",
-    "two/text/en.yaml:2:13: messages.b: a check of an earlier stage",
+    `two/text/en.yaml:2:13: messages.b: ${labFormatText.messageTaken()}`,
   ],
   [
     "two/solution/changes.yaml",
@@ -208,7 +209,7 @@ test.each([
     "two/solution/changes.yaml:2:3: edits.deploy/more/c.yaml: the file does not have",
   ],
   ["two/text/en.yaml", "messages:", "steps: { a: Go. }\nmessages:", "two/text/en.yaml:2:1: steps: is not supported"],
-  ["two/start/deploy/a.yaml", "", "", "two/start/deploy/a.yaml:1:1: an earlier stage has this starter file"],
+  ["two/start/deploy/a.yaml", "", "", `two/start/deploy/a.yaml:1:1: ${labFormatText.starterRepeated()}`],
   ["two/solution/app/main.js", "", "", "two/solution/app/main.js:1:1: is outside the editable directories"],
 ])("%s with %j as %j is refused", (file, from, to, message) => {
   expect(() => build({ ...PROJECT, [file]: (PROJECT[file] ?? "").replace(from, to) })).toThrow(message);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { compileLab, type CustomLab } from "../compile.ts";
+import { labFormatText } from "../text/catalog.ts";
 
 const FILES = "answer: files\neditable: [map.yaml]";
 const COMMANDS = "answer: commands\nmayChange: []";
@@ -29,7 +30,7 @@ test.each([
   [COMMANDS, "begin: { line: 1 }", "level.begin.line: needs the field editable"],
   [COMMANDS, CONTROL, "level.controls.size: needs the field editable"],
   [FILES, CONTROL.replace("3", "1"), "size.max: must be greater than min"],
-  [FILES, CONTROL.replace("3", "3, step: 0"), "size.step: must be greater than 0, and at most 2"],
+  [FILES, CONTROL.replace("3", "3, step: 0"), `size.step: ${labFormatText.stepOutOfRange({ max: 2 })}`],
   [FILES, "clicks: { pod: [{ field: data.size }] }", "pod[0].field: needs the field value"],
   [FILES, "clicks: { pod: [{ field: data.size, value: a, waits: true }] }", "waits: needs the field command"],
   [FILES, "clicks: { pod: [{ command: ls }] }", "command: needs `answer: commands`"],
@@ -48,7 +49,7 @@ test.each([
 
 test.each([
   ["", "", "level.learned"],
-  [undefined, LEARNED, "needs the field level in lab.yaml"],
+  [undefined, LEARNED, labFormatText.needsLevel()],
   [CONTROL, LEARNED, "needs an entry for size"],
   [CONTROL, "level: { learned: Yes., controls: { typo: Size } }", "typo"],
   ['example: "a # <<why>>"', LEARNED, "needs an entry for why"],

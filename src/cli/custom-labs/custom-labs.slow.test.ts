@@ -20,6 +20,8 @@ import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook
 import { ROOT } from "../root.ts";
 import type { performAll } from "../threads/pool.ts";
 import { servedLabsIn } from "./served-labs.ts";
+import { cliText } from "../text.ts";
+import { labFormatText } from "../../../labs/format/text/catalog.ts";
 
 // The real tasks, in this thread: a worker would spend seconds loading the engine for each command.
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
@@ -121,14 +123,14 @@ test("verify reports a wrong solution, an accepted mistake and a check that cann
   expect(code).toBe(2);
   expect(out.match(/(?<=^✗ .*?: ).*/gm)).toEqual([
     "was refused: running (pod/greeter does not exist)",
-    "free passes, so it needs `guard: true`",
+    labFormatText.needsGuard({ id: "free" }),
     "was not refused by running, but by: deleted (leftover still exists)",
     "was accepted",
   ]);
 });
 
 test.each([
-  ["checks.ts", "", "checks.ts: a custom lab cannot have code"],
+  ["checks.ts", "", `checks.ts: ${cliText.codeInLab()}`],
   ["start/task.md", "text", "start/task.md: this name is reserved"],
   ["start/base/app.yaml", "a: b", "start/base: subdirectories are not supported"],
   ["mistakes/loose.sh", "true", "mistakes/loose.sh: each answer needs a directory"],
@@ -136,7 +138,7 @@ test.each([
   [
     "mistakes/x/mistake.yaml",
     "\nfails: runing",
-    "mistake.yaml:2:1: expected only `fails:` with one of running, deleted",
+    `mistake.yaml:2:1: ${cliText.invalidFails({ checks: ["running", "deleted"] })}`,
   ],
   ["../Second Lab/lab.yaml", "", "only lowercase letters"],
 ])("%s is refused", async (name, text, message) => {
@@ -167,7 +169,7 @@ test.each(["# Write the second ConfigMap here.\n", "apiVersion: v1\nkind: Config
     write("two/task.md", "# Two\n\nWrite both.\n");
     for (const name of ["a", "b"]) write(`two/start/${name}.yaml`, starter);
     for (const name of ["a", "b"]) write(`two/solution/${name}.yaml`, map(name));
-    expect((await typed("verify --labs two")).out).toContain("free passes, so it needs `guard: true`");
+    expect((await typed("verify --labs two")).out).toContain(labFormatText.needsGuard({ id: "free" }));
     await typed("start custom/two half --labs two");
     write("half/b.yaml", map("b"));
     expect((await typed("grade half --labs two")).out).toMatch(/kubectl apply -f a\.yaml[^]*2 of 3 points/);
@@ -212,7 +214,7 @@ test.each(["lab.yaml", "start"])("the refusal of a symbolic link as %s is not ab
   rmSync(join(home, "labs/pod", name), { recursive: true, force: true });
   write("elsewhere", "");
   symlinkSync(join(home, "elsewhere"), join(home, "labs/pod", name));
-  expect(await typed("verify --labs labs")).toMatchObject(refusal(`${name}: is a link; put a copy`));
+  expect(await typed("verify --labs labs")).toMatchObject(refusal(`${name}: ${cliText.link()}`));
 });
 
 test("a set-up that computes too many replicas is stopped at its line", async () => {
@@ -222,7 +224,7 @@ test("a set-up that computes too many replicas is stopped at its line", async ()
     "kubectl create deploy a --image=nginx --replicas=$((300+1)); kubectl run leftover",
   );
   expect(await typed("verify --labs labs")).toMatchObject(
-    refusal("lab.yaml:5:5: setUp[1]: the cluster would have more than 300 Pods"),
+    refusal(`lab.yaml:5:5: setUp[1]: ${labFormatText.tooManyPods({ limit: 300 })}`),
   );
 });
 

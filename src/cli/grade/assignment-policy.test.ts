@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import type { GradeDocument } from "./grade-document.ts";
+import { reportText } from "../text.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
@@ -54,7 +55,7 @@ describe("--hide-answers", () => {
   test.each([".", "controllers-tour", WITH_QUESTION])("holds for a plain grade in %s", async (directory) => {
     expect((await typed("grade", `open/${directory}`)).out).toContain(ANSWER);
     const { out } = await typed("grade", `hidden/${directory}`);
-    expect(out).toContain("does not show the correct answers");
+    expect(out).toContain(reportText.answersHidden());
     expect(out).not.toContain(ANSWER);
   });
 

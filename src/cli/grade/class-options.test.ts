@@ -6,6 +6,7 @@ import { zipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
+import { reportText } from "../text.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
@@ -154,7 +155,7 @@ describe("--reporter feedback", () => {
       ["ada.txt", "ben.txt", "cy.txt"],
     ]);
     expect(read(directory, "f/ada.txt")).toMatch(new RegExp(`^ada\n${ALL} of ${ALL} points\n`));
-    expect(read(directory, "f/ben.txt")).toContain("does not show the correct answers");
+    expect(read(directory, "f/ben.txt")).toContain(reportText.answersHidden());
     expect(read(directory, "f/ben.txt")).not.toMatch(/c\/(?:ada|cy)/);
     expect(read(directory, "f/cy.txt")).toContain("c/cy/q/answers.yaml:1");
   });

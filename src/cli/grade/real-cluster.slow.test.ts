@@ -22,6 +22,7 @@ import { credentialsFor } from "../serve/credentials.ts";
 import { handleHttpRequest } from "../serve/http-handler.ts";
 import { kubeconfigFor } from "../serve/kubeconfig-entries.ts";
 import { PacedWorld } from "../serve/paced-world.ts";
+import { cliText, reportText } from "../text.ts";
 
 const LAB = "probes/slow-starter";
 
@@ -117,7 +118,7 @@ test("untouched files fail there, and the report says what to do next", async ()
     code: 1,
     out: expect.stringContaining("Which kind of probe can wait that long"),
   });
-  expect(ran.out).toContain("by its objects in the cluster of config");
+  expect(ran.out).toContain(reportText.onRealCluster({ cluster: "config" }));
 });
 
 test("what the server refuses is an answer that fails, in the server's words and the lab's own namespace", async () => {
@@ -218,7 +219,10 @@ test("only the objects that the checks read are applied, after a quota", async (
     appendFileSync(join(home, "extra/app.yaml"), `\n---\n${object}\n`);
   }
   const ran = await workbook("grade", "extra", "--kubeconfig", "config");
-  expect(ran).toMatchObject({ code: 0, error: expect.stringContaining("Ingress extra is not read by any check") });
+  expect(ran).toMatchObject({
+    code: 0,
+    error: expect.stringContaining(cliText.unreadObject({ object: "Ingress extra" })),
+  });
   const applied = requests.flatMap((line) => /^PATCH .*\/(\w+\/[\w-]+)\?/.exec(line)?.[1] ?? []);
   expect(applied).toEqual(["resourcequotas/workbook-grading", "services/app", "deployments/app"]);
 });

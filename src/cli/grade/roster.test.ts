@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { cliText } from "../text.ts";
 
 const home = mkdtempSync(join(tmpdir(), "workbook-roster-"));
 mkdirSync(join(home, "class"));
@@ -104,7 +105,7 @@ test.each([
 test.each([
   ["LastName,FirstName,ID\nSum,Amy,102\n", "Sum, Amy (102)"],
   ["name,directory\nSum,102\n", "102,Sum"],
-  [`${CANVAS}Ben,,A,3\n`, 'r.csv:4: expected an id in the column "ID"'],
+  [`${CANVAS}Ben,,A,3\n`, `r.csv:4: ${cliText.rosterId({ column: "ID" })}`],
 ])("the last row of %j is no summary", async (roster, expected) => {
   expect(await read(roster)).toContain(expected);
 });

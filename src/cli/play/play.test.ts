@@ -21,6 +21,7 @@ import { listFiles } from "./screen/files-to-edit.ts";
 import { replyLines } from "./screen/reply.ts";
 import { SavedVersions } from "./undo.ts";
 import { watchLevel } from "./watch-level.ts";
+import { playText, projectText } from "../text.ts";
 
 import loop from "../../features/lab/text/en/loop.json" with { type: "json" };
 
@@ -110,10 +111,10 @@ test("neither a hint nor a reset gives a hidden answer", async () => {
 });
 
 test.each([
-  ["hint nowhere", "has no level or lab to play"],
-  [`shell s/${MIXED.id} --save --seed 987`, "only with its own --lab and --seed"],
+  ["hint nowhere", playText.nothingToPlay()],
+  [`shell s/${MIXED.id} --save --seed 987`, playText.nothingToSave()],
   ["list s --json", "--json lists the book"],
-  ["next s --stage 2", "names a stage of a project"],
+  ["next s --stage 2", projectText.notAProject({ marker: "workbook.yaml" })],
 ])("%s is refused", async (line, message) => {
   expect(await typed(line)).toMatchObject({ code: 2, error: expect.stringContaining(message) });
 });

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { runWorkbook, type WorkbookResult } from "../../../test/cli/run-workbook.ts";
 import { workArchive } from "../../workbench/files/work-archive.ts";
 import type { GradeDocument } from "../grade/grade-document.ts";
+import { projectText } from "../text.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
@@ -78,7 +79,7 @@ test("a repository has the public checkpoint, and nothing of the other solutions
   const texts = Object.values(filesIn("public")).join("\n");
   expect([/readinessProbe/.test(texts), /livenessProbe|lifecycle/.test(texts)]).toEqual([true, false]);
   expect(await typed("checkpoint public --stage 3")).toMatchObject(
-    refusal("has not published the checkpoint of stage 3"),
+    refusal(projectText.privateCheckpoint({ number: 3 })),
   );
   const definition = "labs/cafe/cafe-release/lab.yaml";
   const original = read(definition);
@@ -203,13 +204,13 @@ test("a class hands in through Canvas, behind, at and beyond the assigned stage"
 
 test.each([
   ["start custom/cafe x --labs labs --stage 4", "--stage"],
-  ["start probes/slow-starter x --stage 1", "--stage needs the id of exactly one project"],
+  ["start probes/slow-starter x --stage 1", projectText.stageNeedsProject()],
   ["grade solved-1 solved-2 --labs labs --year", "--year takes one directory"],
   ["grade solved-1 --labs labs --year --reporter json", "--year takes one directory"],
-  ["grade labs --year", "has no workbook.yaml that names a stage"],
-  ["next labs", "has no workbook.yaml that names a stage"],
+  ["grade labs --year", projectText.notAProject({ marker: "workbook.yaml" })],
+  ["next labs", projectText.notAProject({ marker: "workbook.yaml" })],
   ["checkpoint solved-1 --stage 1 --saved 1", "exclude each other"],
-  ["checkpoint solved-1 --from labs", "must contain exactly one directory of the project custom/cafe"],
+  ["checkpoint solved-1 --from labs", projectText.notOneDownload({ project: "custom/cafe" })],
 ])("%s is refused", async (line, message) => {
   expect(await typed(line)).toMatchObject(refusal(message));
 });

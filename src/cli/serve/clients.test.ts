@@ -207,11 +207,21 @@ describe("@kubernetes/client-node", () => {
     const labels = { app: "rolled" };
     const template = { metadata: { labels }, spec: { containers: [{ name: "c", image: "nginx" }] } };
     const spec = { replicas: 2, selector: { matchLabels: labels }, template };
+    const list = (): ReturnType<AppsV1Api["listNamespacedDeployment"]> => apps.listNamespacedDeployment({ namespace });
+    const informer = makeInformer(config(), `/apis/apps/v1/namespaces/${namespace}/deployments`, list);
+    const heard: (readonly [event: string, ready: number])[] = [];
+    for (const event of ["add", "update"] as const)
+      informer.on(event, ({ metadata, status }) => {
+        if (metadata?.name === "rolled") heard.push([event, status?.readyReplicas ?? 0]);
+      });
+    await informer.start();
     await apps.createNamespacedDeployment({ namespace, body: { metadata: { name: "rolled" }, spec } });
-    await until(
-      async () =>
-        (await apps.readNamespacedDeploymentStatus({ name: "rolled", namespace })).status?.readyReplicas === 2,
-    );
+    await until(() => heard.at(-1)?.[1] === 2);
+    await informer.stop();
+    expect([heard[0], heard.at(-1)]).toEqual([
+      ["add", 0],
+      ["update", 2],
+    ]);
   });
 });
 

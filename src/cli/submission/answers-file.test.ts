@@ -2,6 +2,7 @@ import { complaintAbout, type Lab, type Prediction, predictionWordsOf } from "@w
 import { describe, expect, test } from "vitest";
 import { answersText } from "./answers-file.ts";
 import { parseYamlMapping } from "./yaml-text.ts";
+import { assignmentText } from "../text.ts";
 
 const predictions: readonly Prediction[] = [
   { id: "wait", kind: "number", unit: "s" },
@@ -48,7 +49,7 @@ describe("answers.yaml", () => {
 
   test("names the ids that may be written, and shows what is given", () => {
     const text = answersText(lab, {});
-    expect(text).toContain("# Write all of them, in order: [id, id, …]");
+    expect(text).toContain(`# ${assignmentText.writeOrder()}`);
     expect(text).toContain("    # leader: etcd-1");
     expect(text).toContain('  "on":');
   });

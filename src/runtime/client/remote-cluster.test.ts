@@ -5,6 +5,7 @@ import { playgroundOf } from "../protocol/playground.ts";
 import { startAutosave } from "../storage/autosave.ts";
 import type { SavedMoment } from "../storage/moment-store.ts";
 import { startRemote } from "./remote.ts";
+import { noticesText } from "../../text/notices.ts";
 
 const GOOD = "kubectl create configmap good";
 const STUCK_AT_ONCE = "kubectl create configmap at-once";
@@ -64,7 +65,7 @@ test.each([STUCK_AT_ONCE, STUCK_LATER])("a cluster that is stuck after `%s` goes
   const files: unknown[] = [];
   session.subscribe(() => files.push(session.state().frame?.files));
   expect(await after(30, typed)).toEqual([GOOD]);
-  expect(transcript.text).toContain("no progress for 30 s, so the cluster was restarted");
+  expect(transcript.text).toContain(noticesText.restarted({ seconds: 30 }));
   expect(session.state()).toMatchObject({ status: "ready", frame: { ended: ended + 1, isBusy: false } });
   expect(files[0]).toMatchObject({ "before.yaml": "a", "meanwhile.yaml": "b" });
   await enter("kubectl get configmaps -o name");

@@ -11,6 +11,7 @@ import { isQuestion, listSteps } from "../model/steps/steps.ts";
 import { findExperiment } from "./find-experiment.ts";
 import { findCompleteAnswer } from "../model/steps/parts.ts";
 import { replyToAnswer } from "./reply-to-answer.ts";
+import { labQuestionsText } from "../text/lab-questions.ts";
 
 const cardOf = (id: string): BenchCard => benchCard(labOf(id)!, words, 0);
 const idsOf = (card: BenchCard) => listSteps(card).map(({ id }) => id);
@@ -135,7 +136,7 @@ checks: [{ id: reads, prediction: reads }, { id: hosts, prediction: hosts }]`,
   test("a row of marks is not right merely because nothing is marked yet", () => {
     const show = open(lab.id, card, lab);
     const mark = (router: Answer) => show({ reads: { router } }, "reads/router");
-    expect(mark([])).toMatchObject({ done: [], reply: { text: "At least one more option applies." } });
+    expect(mark([])).toMatchObject({ done: [], reply: { text: labQuestionsText.missingOption() } });
     expect(mark(["address"]).done).toEqual(["reads/router"]);
   });
 
