@@ -141,6 +141,7 @@ async function settle({ question, files, save, copy }: Offer, terminal: Terminal
   const asText = (markdown: string): string => textOf(render(markdown, styleOf(terminal)));
   const isAgreed = await readYesOrNo(asText(question), terminal);
   if (isAgreed === undefined) {
+    copy.abandon();
     terminal.out(asText(playText.wasSetAside()));
     return false;
   }

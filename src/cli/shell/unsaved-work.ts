@@ -4,6 +4,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { DRAFT_PREFIX, removePath } from "../../disk/files.mjs";
+import { isLocked, tryLock } from "../../disk/process-lock.ts";
 import { shownPath } from "../invalid.ts";
 import { printable, shellWord } from "../output/printable.ts";
 import { type Changes, HIDDEN_DIRECTORY, writeHiddenFile } from "../play/hidden-directory.ts";
@@ -16,13 +17,16 @@ const UNSAVED = "unsaved";
 /** An empty file with this ending stands for the deletion of the file without it. */
 const DELETED = ".workbook-deleted";
 
+/** A session holds this file of its copy locked, so that a second terminal leaves the copy alone. */
+const LOCK = ".lock";
+
 export class UnsavedCopy {
   private readonly directory: string;
   private readonly name: string;
   private written: readonly string[] = [];
+  private unlock: (() => void) | undefined;
 
-  /** The name begins with the id of its process, so that a second terminal leaves the copy of a running one alone. */
-  constructor(directory: string, name = `${process.pid}-${randomUUID().slice(0, 8)}`) {
+  constructor(directory: string, name = randomUUID().slice(0, 8)) {
     this.directory = directory;
     this.name = name;
   }
@@ -33,6 +37,10 @@ export class UnsavedCopy {
 
   write(changes: Changes): void {
     const files = new Map(Object.entries(changes).map(([name, text]) => [text === null ? name + DELETED : name, text]));
+    if (files.size > 0 && this.unlock === undefined) {
+      writeHiddenFile(this.directory, join(UNSAVED, this.name, LOCK), "");
+      this.unlock = tryLock(join(this.path, LOCK));
+    }
     for (const [name, text] of files) writeHiddenFile(this.directory, join(UNSAVED, this.name, name), text ?? "");
     for (const name of this.written) if (!files.has(name)) removePath(join(this.path, name));
     this.written = [...files.keys()];
@@ -52,8 +60,15 @@ export class UnsavedCopy {
     return Object.fromEntries(files.filter(([name]) => hasNoLink(this.directory, name)));
   }
 
+  /** Leaves the copy to the next session. */
+  abandon(): void {
+    this.unlock?.();
+    this.unlock = undefined;
+  }
+
   /** It also removes the directories that were there only for this copy. */
   remove(): void {
+    this.abandon();
     if (!existsSync(this.path)) return;
     removePath(this.path);
     const all = dirname(this.path);
@@ -73,13 +88,8 @@ export function abandonedCopies(directory: string): readonly UnsavedCopy[] {
   const all = join(HIDDEN_DIRECTORY, UNSAVED);
   if (!hasNoLink(directory, all)) return [];
   return (attempt(() => readdirSync(join(directory, all), { withFileTypes: true })) ?? [])
-    .filter((entry) => entry.isDirectory() && !isAnotherProcess(Number.parseInt(entry.name, 10)))
+    .filter((entry) => entry.isDirectory() && attempt(() => isLocked(join(directory, all, entry.name, LOCK))) !== true)
     .map(({ name }) => new UnsavedCopy(directory, name));
-}
-
-function isAnotherProcess(id: number): boolean {
-  // The signal 0 only asks whether the process exists.
-  return id > 0 && id !== process.pid && attempt(() => process.kill(id, 0)) === true;
 }
 
 /** Says so if a closed terminal has left work in this directory that is not part of the answer. */
