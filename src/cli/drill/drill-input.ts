@@ -71,7 +71,7 @@ export function readDrillInput(names: readonly string[], options: DrillOptions, 
   const isSaved = (path: string): boolean => saved !== undefined && identityOf(path) === saved;
   const isUsed = (path: string): boolean => named.has(path) || isTemplate(path, files);
   for (const [path, text] of files) {
-    const isOutput = isEarlierOutput(text) || (isSaved(path) && (isSavedPatch(text) || isUneditedPatch(text)));
+    const isOutput = isEarlierOutput(path, text) || (isSaved(path) && (isSavedPatch(text) || isUneditedPatch(text)));
     if (!isUsed(path) && (isOutput || patches.includes(path))) files.delete(path);
   }
   for (const path of images) files.delete(path);

@@ -4,14 +4,14 @@ import { resolve } from "node:path";
 import { isExportedFile } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { identityOf, outputFile } from "../output/output-file.ts";
-import { isReport } from "../output/own-reports.ts";
+import { isOwnReport } from "../output/own-reports.ts";
 import { isBelow } from "../read-own-files.ts";
 import type { Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";
 
 /** Whether an earlier run wrote this report, replay or exported file. */
-export function isEarlierOutput(text: string): boolean {
-  return isExportedFile(text) || isReplay(text) || isReport(text);
+export function isEarlierOutput(file: string, text: string): boolean {
+  return isExportedFile(text) || isReplay(text) || isOwnReport(file, text);
 }
 
 export function isReplay(text: string): boolean {

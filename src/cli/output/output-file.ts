@@ -16,8 +16,8 @@ import { isDescriptor } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
-import { isUnedited, recordChecksums } from "./checksums.ts";
-import { isReportForPrograms } from "./own-reports.ts";
+import { recordChecksums } from "./checksums.ts";
+import { isOwnReport, isReportForPrograms } from "./own-reports.ts";
 import { withWriteError, writeWhole } from "./write-whole.ts";
 
 export interface OutputKind {
@@ -39,7 +39,7 @@ export function outputFile(name: string, terminal: Terminal, kind?: OutputKind):
   if (STANDARD_OUTPUT.test(file)) return terminal.out;
   if (STANDARD_ERROR.test(file)) return terminal.error;
   const isShared = isSharedFile(file, terminal);
-  const isOwn = kind?.isOwn ?? ((text: string): boolean => isReportForPrograms(text) || isUnedited(file, text));
+  const isOwn = kind?.isOwn ?? ((text: string): boolean => isOwnReport(file, text));
   const checkedText = (): string => {
     const earlier = withWriteError(file, () => textOfWritable(file));
     if (isShared || earlier.trim() === "" || isOwn(earlier)) return earlier;

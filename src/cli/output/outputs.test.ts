@@ -104,6 +104,15 @@ test("a report that a teacher has edited is not replaced, by any reporter", asyn
   }
 });
 
+test("the drill leaves out its earlier reports, but no file that only reads like one", async () => {
+  const { workbook, read, write } = await setUp();
+  const line = "drill app --drill bad-release --reporter json --reporter pretty=app/report.yaml --lang zh-Hans";
+  const first = await workbook(line);
+  expect(await workbook(line)).toEqual(first);
+  write("app/notes.md", `## kube-workbook drill: what we learned\n${read("app/report.yaml")}`);
+  expect((await workbook(line)).out).toContain("app/notes.md");
+});
+
 test("GitHub's files are appended to, and /dev/stdout is standard output", async () => {
   const { home, workbook, read, write } = await setUp();
   write("output", "mine=1");
