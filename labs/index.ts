@@ -65,6 +65,7 @@ export type { PlayedSchedule } from "./grading/outcome.ts";
 export { endsEarly, planSpread, type SpreadPlan, withPlayed } from "./grading/spread.ts";
 export { withBrokenRules } from "./grading/findings/broken-rules.ts";
 export { scoreFindings } from "./grading/findings/score.ts";
+export { bonusChecksOf, isSolvedBy } from "./grading/findings/solved.ts";
 export { hasRunEnough } from "./grading/grading-state.ts";
 export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";

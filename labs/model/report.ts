@@ -13,6 +13,7 @@ export interface Report {
   readonly seeds: SeedRange;
   /** A fingerprint of everything that happened: equal on every machine. */
   readonly digest: string;
+  /** Whether every check has passed. A lab can be solved with less: see `isSolvedBy`. */
   readonly passed: boolean;
   readonly points: number;
   readonly maxPoints: number;

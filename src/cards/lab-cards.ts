@@ -1,4 +1,4 @@
-import { type Answer, type Check, isBelow, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
+import { type Answer, bonusChecksOf, type Check, isBelow, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
 import { allowedChangesOf, hasSituation, isPrediction, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
 import { type BenchCard, cardNameOf, type LabCard, type LabLinks, type QuizCard } from "../runtime/protocol/card.ts";
 import { exampleFor } from "./lab-example.ts";
@@ -155,6 +155,7 @@ export function benchCard(lab: Lab, words: Words, points: number, others: readon
       .map((check) => check.id),
     scopeChecks: checks.filter(({ isScope }) => isScope === true).map((check) => check.id),
     questionOf: questionsByCheck(lab),
+    bonusChecks: bonusChecksOf(lab),
     reference: { ...lab.solution, answers: answersOf(lab.solution.answers) },
     ...stageCardOf(lab, others, words),
     ...levelCardOf(lab, others, words),

@@ -70,6 +70,10 @@ openQuestions:
   source: 1t0dds
   linted: hy90a5
   text: 请回答 `{file}` 中的问题。
+openBonus:
+  source: 67h79y
+  linted: ca4vur
+  text: '**加分题**：你已得到 {points} 分，满分 {maxPoints} 分。在 `{file}` 中答对剩下的 {count} 道题，即可得到其余分数。'
 noEditor:
   source: u9xtz2
   linted: c5gbfh

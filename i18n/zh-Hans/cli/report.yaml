@@ -282,6 +282,14 @@ passed:
   source: ic6yoo
   linted: cuol4f
   text: 通过
+passedWithOpenBonus:
+  source: 2ktkab
+  linted: no2wgv
+  text: 通过；还有 {count} 道加分题未答对
+bonus:
+  source: 4jp6y8
+  linted: cmo7r3
+  text: 加分题，只影响得分
 missedColumn:
   source: o0zi17
   linted: ej9jmb

@@ -22,12 +22,12 @@ collect-the-work:
 
     每位学员的 zip 文件解压后最多 256 MiB，最多嵌套四层（批量下载的压缩包也算一层）。内层的 zip 文件最大 128 MiB，答案本身[另有上限](progress.md#points-and-your-best-work)。
 points-in-the-page:
-  source: lubs6n
-  linted: x3r3pu
+  source: hz0qop
+  linted: s4p6n7
   text: |-
     ## 页面上的得分
 
-    页面和命令遵循同一条规则：至少达成一个目标之后，遵守实验规则才能得分。预测题答对了照常得分，但它不算目标，实验[不答预测题也能完成](progress.md#points-and-your-best-work)。
+    页面和命令遵循同一条规则：至少达成一个目标之后，遵守实验规则才能得分。预测题答对了照常得分，但它不算目标，修复类实验[不答预测题也能完成](progress.md#points-and-your-best-work)。这样的加分题只影响得分，不改变 `passed` 和退出码。
 add-a-roster:
   source: v435rt
   linted: 2thpt1

@@ -1,17 +1,11 @@
-import type { Report } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { exitCodeOf } from "./exit-code.ts";
-import type { GradedSubmission } from "./grade-document.ts";
 
-function folder(report: Partial<Report>): GradedSubmission {
-  return { report } as unknown as GradedSubmission;
-}
-
-const right = folder({ passed: true });
-const wrong = folder({ passed: false });
-const stopped = folder({ passed: false, limit: "MemoryBytesMax 268435456" });
-const broken = folder({ passed: false, limit: "EngineFailed the invariant" });
-const differing = folder({ passed: false, limit: "RunsDiffer: schedule 0 under seed 7" });
+const right = { passed: true };
+const wrong = { passed: false };
+const stopped = { passed: false, limit: "MemoryBytesMax 268435456" };
+const broken = { passed: false, limit: "EngineFailed the invariant" };
+const differing = { passed: false, limit: "RunsDiffer: schedule 0 under seed 7" };
 const invalid = { path: "class/bob", file: "class/bob/a.yaml", message: "no YAML" };
 
 test.each([

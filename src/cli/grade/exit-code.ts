@@ -1,5 +1,4 @@
-import type { Report } from "@workbook/labs";
-import type { InvalidSubmission } from "./grade-document.ts";
+import type { GradedLab, InvalidSubmission } from "./grade-document.ts";
 import { EXIT } from "../terminal.ts";
 
 const BY_PRECEDENCE: readonly number[] = [EXIT.runsDiffer, EXIT.invalid, EXIT.engineFailed, EXIT.answerFails];
@@ -12,11 +11,11 @@ export function combinedExitCode(codes: readonly number[]): number {
 
 /** Errors that invalidate the result take precedence over a failing answer. */
 export function exitCodeOf(
-  graded: readonly { readonly report: Pick<Report, "passed" | "limit"> }[],
+  labs: readonly Pick<GradedLab, "passed" | "limit">[],
   invalid: readonly InvalidSubmission[],
 ): number {
-  if (graded.some(({ report }) => report.limit?.startsWith("RunsDiffer") === true)) return EXIT.runsDiffer;
+  if (labs.some(({ limit }) => limit?.startsWith("RunsDiffer") === true)) return EXIT.runsDiffer;
   if (invalid.length > 0) return EXIT.invalid;
-  if (graded.some(({ report }) => report.limit !== undefined)) return EXIT.engineFailed;
-  return graded.every(({ report }) => report.passed) ? EXIT.passed : EXIT.answerFails;
+  if (labs.some(({ limit }) => limit !== undefined)) return EXIT.engineFailed;
+  return labs.every(({ passed }) => passed) ? EXIT.passed : EXIT.answerFails;
 }

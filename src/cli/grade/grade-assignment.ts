@@ -72,7 +72,7 @@ export async function gradeAssignment(options: Assignment, terminal: Terminal): 
     notices: [...notices, ...noticesOn(labs, cohort, options)],
     repeat: repeatOptions(learners[0], labs, options),
     postmortems: [...graded.values()].flatMap(({ postmortem }) => postmortem ?? []),
-    exitCode: verdicts.exitCode ?? exitCodeOf([...graded.values(), ...stoppedWork(labs)], invalid),
+    exitCode: verdicts.exitCode ?? exitCodeOf(labs, invalid),
   };
 }
 
@@ -153,10 +153,6 @@ function repeatOptions(learner: Learner | undefined, labs: readonly GradedLab[],
   const schedules =
     options.scheduleSeed !== undefined || seed === seedOfLearner(name) ? "" : ` --schedule-seed ${seed}`;
   return `${repeated} --learner ${shellWord(name)}${schedules}`;
-}
-
-function stoppedWork(labs: readonly GradedLab[]): readonly { readonly report: GradedLab }[] {
-  return labs.filter(({ limit }) => limit !== undefined).map((report) => ({ report }));
 }
 
 /** `--lab` and `--shard` leave out some of these, and the same weights must work with them. */

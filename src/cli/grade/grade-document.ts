@@ -1,11 +1,13 @@
 import type { NotSimulated } from "@workbook/engine";
 import {
+  bonusChecksOf,
   type CellSentence,
   fill,
   type Finding,
   followed,
   gapSentence,
   isPrediction,
+  isSolvedBy,
   type Lab,
   type PaperResult,
   type Postmortem,
@@ -71,6 +73,7 @@ export interface GradedLab {
   readonly digest: string;
   /** The kubeconfig, if a real cluster was used. Only checks on objects are then listed. */
   readonly cluster?: string;
+  /** Whether it is solved, which does not always take full points. */
   readonly passed: boolean;
   readonly points: number;
   readonly maxPoints: number;
@@ -140,6 +143,8 @@ export interface GradedCheck {
   readonly id: string;
   readonly title: string;
   readonly passed: boolean;
+  /** Set for a question without which the lab is solved too. */
+  readonly isBonus?: true;
   readonly points: number;
   readonly maxPoints: number;
   readonly message: string;
@@ -242,7 +247,9 @@ export function withWeight(lab: GradedLab, weight: number | undefined): GradedLa
 
 export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): GradedLab {
   const { lab, report, path, durationMs, cluster, warnings = [] } = graded;
-  const { engine, digest, passed, points, maxPoints, events, seeds, schedules } = report;
+  const { engine, digest, points, maxPoints, events, seeds, schedules } = report;
+  const bonusChecks = bonusChecksOf(lab);
+  const passed = isSolvedBy({ bonusChecks }, report);
   const story = storyOf(report, allWords(report.id));
   const isProperty = schedules.run > 1 && lab.stage === undefined;
   return {
@@ -265,7 +272,7 @@ export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): Grade
     durationMs,
     events,
     checks: report.findings.map((finding) => {
-      const check = gradedCheck(report, finding);
+      const check: GradedCheck = { ...gradedCheck(report, finding), ...(bonusChecks.includes(finding.id) && { isBonus: true }) };
       if (isTooSlow(report) && finding.reason === "limit-reached")
         return {
           ...check,
@@ -291,6 +298,11 @@ export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): Grade
     ].map((warning) => printable(warning)),
     ...(report.limit === undefined ? {} : { limit: report.limit }),
   };
+}
+
+/** Whether a check keeps its lab from being solved. A bonus question never does, nor a weak domain of a paper that passes. */
+export function isFailure(lab: Pick<GradedLab, "passed">, { passed, isBonus }: GradedCheck): boolean {
+  return !passed && isBonus !== true && !lab.passed;
 }
 
 export function gradedGap({ command, what, instead }: NotSimulated): GradedGap {

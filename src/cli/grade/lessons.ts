@@ -1,5 +1,5 @@
 // What the page would reply to a level's answer, for the reports for people.
-import { describeFailure, filledMessage, type Finding, withoutEscapes } from "@workbook/labs";
+import { bonusChecksOf, describeFailure, filledMessage, type Finding, isSolvedBy, withoutEscapes } from "@workbook/labs";
 import { withoutButtons } from "../assignment/without-buttons.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { printable } from "../output/printable.ts";
@@ -38,7 +38,7 @@ function lessonOf({ lab, report }: GradedSubmission): Lesson | undefined {
   const { labs, phrases } = allWords(lab.id);
   const words = labs[lab.id];
   if (lab.level === undefined || words === undefined || report.limit !== undefined) return undefined;
-  const failure = toldFailure(report.findings);
+  const failure = isSolvedBy({ bonusChecks: bonusChecksOf(lab) }, report) ? undefined : toldFailure(report.findings);
   if (failure === undefined) return { text: printable(words.level?.learned.trim() ?? "") };
   const { happened, next } = filledMessage(words, failure, phrases);
   const text = printable(happened ?? withoutEscapes(describeFailure(words, failure, phrases)));

@@ -3,7 +3,7 @@
 // The terminal reuses the web page's evaluator, so that an answer gets the same reply in both places. The evaluator is
 // a state machine: it is sent each move (a save or a command), has it graded, and keeps the result in `shown`.
 // `Work` is the learner's answer. A simulation is "stopped" if it exceeds a limit, such as that on time or memory.
-import { type Lab, pointsOf } from "@workbook/labs";
+import { isSolvedBy, type Lab, pointsOf } from "@workbook/labs";
 import { benchCard } from "../../cards/lab-cards.ts";
 import { EvaluatorRunner } from "../../features/lab/model/evaluator/evaluator-runner.ts";
 import type { LearnerMove } from "../../features/lab/model/evaluator/evaluator-types.ts";
@@ -170,7 +170,7 @@ export class LevelSession {
     // `final` is the complete grade, which exists once all runs have ended.
     const completeGrade = isForThisAnswer ? result.final : undefined;
     if (completeGrade === undefined) return undefined;
-    return { kind: completeGrade.passed ? "solved" : "tried" };
+    return { kind: isSolvedBy(this.card, completeGrade) ? "solved" : "tried" };
   }
 
   /**
@@ -227,11 +227,11 @@ export class LevelSession {
     return command !== undefined && isReadOnly(command);
   }
 
-  /** Whether the latest work earns all points. */
+  /** Whether the latest work solves the level. */
   get isSolved(): boolean {
     const { result, error } = this.evaluator.shown;
-    const hasPassed = result?.final?.passed === true && error === undefined && this.stoppedByLimit === undefined;
-    return hasPassed && !(this.level.read() instanceof InvalidInput);
+    if (result?.final === undefined || error !== undefined || this.stoppedByLimit !== undefined) return false;
+    return isSolvedBy(this.card, result.final) && !(this.level.read() instanceof InvalidInput);
   }
 
   /** This state in the form from which the page chooses its reply. */

@@ -1,6 +1,6 @@
 // A project is assigned up to a stage, but a learner's directory may be at any stage. Its files are graded at their
 // own stage, whose cluster they were written for, and the result counts toward the assigned one.
-import { scorecardOf, scoreFindings } from "@workbook/labs";
+import { bonusChecksOf, isSolvedBy, scorecardOf, scoreFindings } from "@workbook/labs";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import type { GradedCheck, GradedLab } from "../grade/grade-document.ts";
@@ -59,7 +59,7 @@ function countedToward(result: GradedLab, own: StageLab, assigned: StageLab): Gr
     maxPoints,
     points,
     withheldPoints,
-    passed: result.limit === undefined && checks.every(({ passed }) => passed),
+    passed: isSolvedBy({ bonusChecks: bonusChecksOf(assigned) }, { findings, limit: result.limit }),
     warnings: [projectText.otherStage(facts), ...result.warnings],
   };
 }

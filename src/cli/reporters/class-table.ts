@@ -1,7 +1,7 @@
 import { displayWidth } from "@workbook/engine";
 import { allWords, customQuizOf } from "../custom-labs/loaded-labs.ts";
 import type { GradedLearner } from "../grade/class-result.ts";
-import type { GradedCheck, GradedLab, GradeDocument } from "../grade/grade-document.ts";
+import { type GradedCheck, type GradedLab, type GradeDocument, isFailure } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
 import { printable, shellWord } from "../output/printable.ts";
 import { joinClauses, reportText } from "../text.ts";
@@ -115,7 +115,7 @@ function describeFailure(lab: GradedLab): string {
     return reportText.withDetail({ text: id, detail: reportText.untouched() });
   if (notGraded !== undefined)
     return reportText.withDetail({ text: id, detail: reportText[`notGraded.${notGraded}`]() });
-  const titles = checks.filter((check) => !check.passed).map((check) => titleWithoutId(lab, check));
+  const titles = checks.filter((check) => isFailure(lab, check)).map((check) => titleWithoutId(lab, check));
   const shown = titles.length > 1 ? [...titles.slice(0, 1), reportText.more({ count: titles.length - 1 })] : titles;
   return reportText.withDetail({ text: id, detail: limit === undefined ? joinClauses(shown) : stopText(limit) });
 }

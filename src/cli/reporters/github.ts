@@ -1,4 +1,4 @@
-import { fileOf, gapLines, type GradedLab, type GradeDocument } from "../grade/grade-document.ts";
+import { fileOf, gapLines, type GradedLab, type GradeDocument, isFailure } from "../grade/grade-document.ts";
 import { printable } from "../output/printable.ts";
 import { reportText } from "../text.ts";
 import { ownFailures } from "./own-failures.ts";
@@ -34,8 +34,8 @@ export function github(document: GradeDocument): string {
 }
 
 function annotations(lab: GradedLab): readonly string[] {
-  // A question that is still to be answered is no mistake, and would take the place of one.
-  const mistakes = ownFailures(lab).filter(({ id }) => lab.blanks?.includes(id) !== true);
+  // A question that is still to be answered, or only a bonus, would take the place of a mistake.
+  const mistakes = ownFailures(lab).filter((check) => isFailure(lab, check) && lab.blanks?.includes(check.id) !== true);
   return mistakes.map((check, index) => {
     const text = [
       ...(index === 0 ? gapLines(lab) : []),

@@ -5,6 +5,7 @@ import {
   type GradedLab,
   type GradeDocument,
   type InvalidSubmission,
+  isFailure,
   wrongCellLine,
 } from "../grade/grade-document.ts";
 import { printable } from "../output/printable.ts";
@@ -47,7 +48,9 @@ function suiteStartTag(name: string, id: number, { startedAt, learners }: GradeD
 }
 
 function suite(lab: GradedLab, id: number, document: GradeDocument): string {
-  const failed = lab.checks.filter((check) => !check.passed).length;
+  const failed = lab.checks.filter((check) => isFailure(lab, check)).length;
+  // The schema cannot skip a test, so a check that only costs points passes, and is listed in the output.
+  const costly = lab.checks.filter((check) => !check.passed && !isFailure(lab, check)).map(lostPointsLine);
   const counts = {
     tests: lab.checks.length,
     failures: failed,
@@ -64,9 +67,14 @@ function suite(lab: GradedLab, id: number, document: GradeDocument): string {
     `      <property name="points" value="${lab.points}/${lab.maxPoints}"/>`,
     "    </properties>",
     ...lab.checks.map((check) => testCase(lab, check, document)),
-    ...outputs([...lab.warnings, ...(lab.draw?.notices ?? [])], stopped),
+    ...outputs([...costly, ...lab.warnings, ...(lab.draw?.notices ?? [])], stopped),
     "  </testsuite>",
   ].join("\n");
+}
+
+function lostPointsLine({ title, isBonus, points, maxPoints }: GradedCheck): string {
+  const label = isBonus === true ? reportText.withDetail({ text: title, detail: reportText.bonus() }) : title;
+  return reportText.labeled({ label, value: reportText.points({ points, maxPoints }) });
 }
 
 function outputs(out: readonly string[], error: readonly string[]): readonly string[] {
@@ -92,10 +100,10 @@ function testCase(lab: GradedLab, check: GradedCheck, document: GradeDocument): 
     file: fileOf(lab, check),
     seconds,
   });
-  if (check.passed) return `${open}/>`;
+  if (!isFailure(lab, check)) return `${open}/>`;
   const story = lab.failingSchedule?.check === check.id ? lab.failingSchedule.story : [];
   const cells = (check.cells ?? []).filter((cell) => !cell.passed).map(wrongCellLine);
-  const gaps = lab.checks.find(({ passed }) => !passed) === check ? gapLines(lab) : [];
+  const gaps = lab.checks.find((other) => isFailure(lab, other)) === check ? gapLines(lab) : [];
   const text = [
     ...gaps,
     check.message,

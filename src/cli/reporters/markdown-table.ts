@@ -1,4 +1,4 @@
-import type { GradedLab } from "../grade/grade-document.ts";
+import { type GradedLab, isFailure } from "../grade/grade-document.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
 import { escapeMarkdown } from "../output/markdown-text.ts";
 import { printable } from "../output/printable.ts";
@@ -13,11 +13,14 @@ export function cellsOf(lab: GradedLab): readonly string[] {
   return [lab.id, reportText.share({ count: knownPoints(lab.points, [lab]), total: lab.maxPoints }), verdict(lab)];
 }
 
-function verdict({ passed, notGraded, attempted, limit, checks, formOnly }: GradedLab): string {
-  if (passed) return formOnly === true ? reportText.formOnly() : reportText.passed();
+function verdict(lab: GradedLab): string {
+  const { passed, notGraded, attempted, limit, checks, formOnly } = lab;
+  if (passed && formOnly === true) return reportText.formOnly();
+  const count = checks.filter((check) => !check.passed && check.isBonus === true).length;
+  if (passed) return count === 0 ? reportText.passed() : reportText.passedWithOpenBonus({ count });
   if (notGraded !== undefined) return reportText[`notGraded.${notGraded}`]();
   if (limit !== undefined) return stopText(limit);
-  const failed = checks.filter((check) => !check.passed).map(({ title }) => title);
+  const failed = checks.filter((check) => isFailure(lab, check)).map(({ title }) => title);
   return attempted === false ? reportText.notAttempted() : reportText.failed({ checks: joinClauses(failed) });
 }
 

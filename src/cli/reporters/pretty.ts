@@ -120,8 +120,9 @@ function startOverLines({ checks }: GradedLab): readonly string[] {
 }
 
 function prettyCheck(check: GradedCheck, before: readonly GradedCheck[], shell?: string): readonly string[] {
-  const head = `  ${check.passed ? "✓" : "✗"} ${check.title}  ${check.points}/${check.maxPoints}`;
-  if (check.passed) return [head];
+  const scored = `${check.title}  ${check.points}/${check.maxPoints}`;
+  if (check.passed) return [`  ✓ ${scored}`];
+  const head = check.isBonus === true ? `  ○ ${scored}  ${reportText.bonus()}` : `  ✗ ${scored}`;
   if (check.blockedBy !== undefined) return [head, `      ${check.observed}`];
   const above = before.findLast(({ passed }) => !passed);
   if (above !== undefined && saysTheSame(above, check)) return [head, `      ${reportText.asAbove()}`];

@@ -5,6 +5,7 @@ import {
   type GradedLab,
   type GradeDocument,
   type InvalidSubmission,
+  isFailure,
 } from "../grade/grade-document.ts";
 import { reportText } from "../text.ts";
 import { ownFailures } from "./own-failures.ts";
@@ -67,7 +68,7 @@ function rulesOf(lab: GradedLab): readonly Rule[] {
 function resultsOf(lab: GradedLab): readonly unknown[] {
   return ownFailures(lab).map((check, index) => ({
     ruleId: ruleId(lab, check),
-    level: "error",
+    level: isFailure(lab, check) ? "error" : "note",
     message: {
       text: [
         ...(index === 0 ? gapLines(lab) : []),

@@ -81,6 +81,8 @@ export interface BenchCard extends LabCard, LabLinks {
   readonly scopeChecks?: readonly string[];
   /** For each check that judges nothing but one answer, the id of that question. */
   readonly questionOf?: Readonly<Record<string, string>>;
+  /** The checks without which the lab is solved too. */
+  readonly bonusChecks?: readonly string[];
   readonly reference?: Reference;
   readonly stage?: StageCard;
   readonly level?: LevelCard;

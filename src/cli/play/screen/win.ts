@@ -1,6 +1,6 @@
 // Builds the reply to a solved level: what it taught, what it simplified, and what comes next. `card.words` has the
 // lab's texts, and `lab.level` its place in a series, if it is in one.
-import { type Lab, labOf, pointsOf } from "@workbook/labs";
+import { describeFailure, type Lab, labOf, pointsOf } from "@workbook/labs";
 import { benchCard } from "../../../cards/lab-cards.ts";
 import { listLessons } from "../../../features/lab/model/steps/lessons.ts";
 import { levelText } from "../../../features/lab/text/level.ts";
@@ -8,6 +8,9 @@ import { loopText } from "../../../features/lab/text/loop.ts";
 import { ruleOf as cutOffLeadIn } from "../../../ui/contents/series-answer.ts";
 import { allWords } from "../../custom-labs/loaded-labs.ts";
 import { levelsNamed, seriesIdOf } from "../../input/series-named.ts";
+import { formatLocation, InvalidInput } from "../../invalid.ts";
+import { printable } from "../../output/printable.ts";
+import { ANSWERS } from "../../submission/submission-directory.ts";
 import { playText } from "../../text.ts";
 import { isInSeries } from "../course.ts";
 import type { LevelSession } from "../level-session.ts";
@@ -24,8 +27,25 @@ export function describeWin(session: LevelSession): readonly (string | undefined
     `**${loopText.solvedLead()}**`,
     ...lessons,
     simplification && `**${levelText.caveat()}** ${simplification}`,
+    ...describeOpenBonus(session),
     // If nothing comes next, the course's ending follows instead.
     ...(next === undefined ? [] : [describeNext(next)]),
+  ];
+}
+
+/** Offers the questions that still cost points, and says what is wrong with the first one that has an answer. */
+function describeOpenBonus(session: LevelSession): readonly (string | undefined)[] {
+  const { card, course, level } = session;
+  const { findings = [], points = 0, maxPoints = 0 } = session.replyContext().state.result?.final ?? {};
+  const open = findings.filter(({ passed }) => !passed);
+  if (open.length === 0) return [];
+  const work = level.read();
+  const [unreadable] = work instanceof InvalidInput ? [] : (work.unreadableAnswers ?? []);
+  const wrong = course.hidesAnswers ? undefined : open.find(({ reason }) => reason !== "unanswered");
+  return [
+    playText.openBonus({ count: open.length, points, maxPoints, file: ANSWERS }),
+    unreadable && `${formatLocation(unreadable)}: ${printable(unreadable.message)}`,
+    wrong && describeFailure(card.words, wrong, card.phrases),
   ];
 }
 

@@ -1,7 +1,7 @@
 // What a child process does for a lab that is played in a terminal. It is the terminal's counterpart of the page's
 // worker, and evaluates with the same function. `protocol.ts` says what each call is for.
 import { promptOf, type World } from "@workbook/engine";
-import { isFinished, type Lab, reportOf, stage, step } from "@workbook/labs";
+import { bonusChecksOf, isFinished, isSolvedBy, type Lab, reportOf, stage, step } from "@workbook/labs";
 import { learnersStartOf } from "../../input/lab-start.ts";
 import { drawCheck } from "../../../pictures/worker/lab-picture/serve.ts";
 import type { EvaluationProgress } from "../../../runtime/protocol/evaluation.ts";
@@ -36,7 +36,7 @@ const handlers: Handlers = {
   passes: (submission, lab, scheduleSeed) => {
     let grading = beginCheck(lab.id, submission, scheduleSeed);
     while (!isFinished(grading) && grading.passed === grading.run) grading = step(grading, 1);
-    return grading.passed === grading.run && reportOf(grading).passed;
+    return grading.passed === grading.run && isSolvedBy({ bonusChecks: bonusChecksOf(lab) }, reportOf(grading));
   },
   beginEvaluation: (request, lab, scheduleSeed) => {
     const reported: EvaluationProgress[] = [];

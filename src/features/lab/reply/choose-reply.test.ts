@@ -1,7 +1,6 @@
-import { begin, labOf, prepare, reportOf, starterOf, step, words } from "@workbook/labs";
+import { begin, isSolvedBy, labOf, prepare, reportOf, starterOf, step, words } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { benchCard } from "../../../cards/lab-cards.ts";
-import { isSolvedBy } from "../model/grade/is-solved.ts";
 import { findPosition } from "../model/steps/position.ts";
 import type { LoopState, Result } from "../model/grade/state.ts";
 import { chooseReply } from "./choose-reply.ts";

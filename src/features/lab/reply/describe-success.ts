@@ -1,6 +1,6 @@
 // The words of a reply when the lab is solved: the bold `lead` "Solved.", and either how many test runs the answer has
 // passed, or the title of the check that it passed last.
-import { listGoals } from "../model/grade/is-solved.ts";
+import { listGoals } from "../model/grade/check-roles.ts";
 import { listGainedSteps, listSteps } from "../model/steps/steps.ts";
 import { loopText } from "../text/loop.ts";
 import type { GradedContext, ReplyWords } from "./reply.ts";

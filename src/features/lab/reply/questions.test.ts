@@ -1,9 +1,9 @@
-import { type Answer, grade, labOf, labs, observedAnswers, prepare, starterOf, words, wordsWith } from "@workbook/labs";
+import { type Answer, grade, isSolvedBy, labOf, labs, observedAnswers, prepare, starterOf, words, wordsWith } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { inlineLab } from "../../../../test/labs/inline-lab.ts";
 import { benchCard } from "../../../cards/lab-cards.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import { takesFilesOrCommands, isSolvedBy } from "../model/grade/is-solved.ts";
+import { takesFilesOrCommands } from "../model/grade/check-roles.ts";
 import { findPosition } from "../model/steps/position.ts";
 import { requestDrawing } from "../model/evaluator/run-request.ts";
 import type { LoopState, Result } from "../model/grade/state.ts";

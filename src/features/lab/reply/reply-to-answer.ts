@@ -3,9 +3,9 @@
 import { describeFailure, filledMessage, type Finding, literalFinding } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { takesFilesOrCommands, isRepair } from "../model/grade/is-solved.ts";
+import { takesFilesOrCommands } from "../model/grade/check-roles.ts";
 import type { LoopState, Result } from "../model/grade/state.ts";
-import { isGuess, isQuestion, type QuestionStep } from "../model/steps/steps.ts";
+import { areQuestionsOptional, isGuess, isQuestion, type QuestionStep } from "../model/steps/steps.ts";
 import { replyToMistake } from "./reply-to-mistake.ts";
 import type { LabReply, ReplyContext } from "./reply.ts";
 import { loopText } from "../text/loop.ts";
@@ -70,7 +70,7 @@ function inviteToAnswer(card: BenchCard, step: QuestionStep): LabReply {
 function confirm(card: BenchCard, step: QuestionStep, result: Result): LabReply {
   const lead = isGuess(card, step) ? labQuestionsText.asPredicted() : labQuestionsText.right();
   // A repair is a lab that is solved by its files or commands, and not by an answer.
-  const hasSolvedLab = result.isSolved && !isRepair(card);
+  const hasSolvedLab = result.isSolved && !areQuestionsOptional(card);
   const proven = findProvenCheck(step, result);
   return {
     tone: "good",

@@ -1,12 +1,11 @@
 // Stores the outcome of each grade: the points, the number of attempts, and the last failure.
-import type { Report, Submission } from "@workbook/labs";
+import { isSolvedBy, type Report, type Submission } from "@workbook/labs";
 import { useRef, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { LastFailure } from "../../../runtime/storage/last-failure.ts";
 import type { LabWork } from "../../../runtime/storage/progress.ts";
 import { saveLab } from "../../../workbench/session/save-lab.ts";
 import type { WorkStore } from "../../../workbench/session/work-store.ts";
-import { isSolvedBy } from "../model/grade/is-solved.ts";
 
 interface Options {
   readonly card: BenchCard;

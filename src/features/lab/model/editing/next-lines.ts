@@ -4,7 +4,7 @@
 import type { BenchCard } from "../../../../runtime/protocol/card.ts";
 import { findBeginning } from "./bindings.ts";
 import { lineOf } from "./fields.ts";
-import { listGoals } from "../grade/is-solved.ts";
+import { listGoals } from "../grade/check-roles.ts";
 import type { Result } from "../grade/state.ts";
 import { holdsIn } from "../steps/steps.ts";
 

@@ -1,10 +1,10 @@
 // The part of the evaluator (`evaluator.ts`) that gets an evaluation of a submission, from the worker, from a cache, or
 // from what the site's build has precomputed.
 // An evaluation is a grade's report, with a drawing of one test run.
+import { isSolvedBy } from "@workbook/labs";
 import { type BenchCard, followsEdits } from "../../../../runtime/protocol/card.ts";
 import type { Evaluated, EvaluationOutcome } from "../../../../runtime/protocol/evaluation.ts";
 import { listWorkChecks } from "../grade/check-roles.ts";
-import { isSolvedBy } from "../grade/is-solved.ts";
 import type { EvaluatorEffect, EvaluatorState, EvaluatorTurn, EventOf, LearnerMove } from "./evaluator-types.ts";
 import { canShowTestRun } from "./run-request.ts";
 import { listSteps } from "../steps/steps.ts";

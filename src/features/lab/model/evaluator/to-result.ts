@@ -1,9 +1,8 @@
 // Turns a grade from the worker into the result that the page shows, by adding what the learner did to get it.
-import type { Answer, Report, Submission } from "@workbook/labs";
+import { type Answer, isSolvedBy, type Report, type Submission } from "@workbook/labs";
 import type { BenchCard } from "../../../../runtime/protocol/card.ts";
 import type { CommandSummary } from "../../../../runtime/protocol/command-summary.ts";
 import type { EvaluatorContext, EvaluatorState, LearnerMove } from "./evaluator-types.ts";
-import { isSolvedBy } from "../grade/is-solved.ts";
 import type { Result } from "../grade/state.ts";
 import { hasStarterFiles } from "../grade/submission.ts";
 

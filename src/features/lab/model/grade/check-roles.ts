@@ -17,3 +17,13 @@ export function isGuard({ guards }: BenchCard, check: string): boolean {
 export function isOwnFailure({ passed, blockedBy }: Finding): boolean {
   return !passed && blockedBy === undefined;
 }
+
+/** The checks that the learner's work has to make pass. The others (guards) pass already in the untouched lab. */
+export function listGoals(card: BenchCard): readonly string[] {
+  return listWorkChecks(card).filter((id) => !isGuard(card, id));
+}
+
+/** Whether files or commands are part of the answer. */
+export function takesFilesOrCommands({ takesCommands, files }: BenchCard): boolean {
+  return takesCommands || files.some((file) => file.isEditable);
+}

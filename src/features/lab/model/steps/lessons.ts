@@ -1,5 +1,5 @@
 import type { BenchCard } from "../../../../runtime/protocol/card.ts";
-import { listGoals } from "../grade/is-solved.ts";
+import { listGoals } from "../grade/check-roles.ts";
 import { listSteps } from "./steps.ts";
 
 /**

@@ -5,7 +5,7 @@ import type { Prediction, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../../runtime/protocol/card.ts";
 import { isForfeited } from "../../../../workbench/findings/findings.ts";
 import { type QuestionPart, rowsOf } from "./parts.ts";
-import { isRepair, listGoals } from "../grade/is-solved.ts";
+import { listGoals } from "../grade/check-roles.ts";
 import type { Result } from "../grade/state.ts";
 
 /** One thing for the learner to do: answer a question or one of its rows, or reach a goal. */
@@ -86,8 +86,8 @@ export function isQuestion(step: TaskStep | undefined): step is QuestionStep {
 }
 
 /** Whether the lab can be solved without its questions. */
-export function areQuestionsOptional(card: BenchCard): boolean {
-  return isRepair(card);
+export function areQuestionsOptional({ bonusChecks = [] }: BenchCard): boolean {
+  return bonusChecks.length > 0;
 }
 
 /** Whether it asks what the learner expects, and not for something to work out or to look up in the cluster. */
