@@ -19,6 +19,44 @@ export function parseFile<Value>(
   schema: Schema | ((value: unknown) => Schema),
   validate: (value: Value) => readonly LabFieldError[] = () => [],
 ): Parsed<{ readonly value: Value }> {
+  const parsed = parseAsWritten(source, schema, validate);
+  if (!("problem" in parsed)) return parsed;
+  const isSameWith = (text: string): boolean => {
+    const other = parseAsWritten({ ...source, text }, schema, validate);
+    return (
+      "problem" in other &&
+      other.problem.line === parsed.problem.line &&
+      other.problem.message === parsed.problem.message
+    );
+  };
+  return { problem: specialSpaceIn(source, isSameWith) ?? parsed.problem };
+}
+
+/** YAML takes these for letters. Text that is copied from a web page often has them. */
+const SPECIAL_SPACES = /[\u00a0\u2000-\u200b\u202f\u3000]/g;
+
+/** How many lines with such a space are tried, because each takes another parse. */
+const TRIED_LINES_MAX = 50;
+
+/** The first special space without which the file's problem is gone, or is another one. */
+function specialSpaceIn({ file, text }: YamlFile, isSameWith: (text: string) => boolean): LabProblem | undefined {
+  const lines = text.split("\n");
+  const suspects = [...lines.entries()].filter(([, line]) => line.search(SPECIAL_SPACES) >= 0);
+  const [index, line] =
+    suspects
+      .slice(0, TRIED_LINES_MAX)
+      .find(([at, own]) => !isSameWith(lines.with(at, own.replaceAll(SPECIAL_SPACES, " ")).join("\n"))) ?? [];
+  if (index === undefined || line === undefined) return undefined;
+  const at = line.search(SPECIAL_SPACES);
+  const code = `U+${line.charCodeAt(at).toString(16).toUpperCase().padStart(4, "0")}`;
+  return { file, line: index + 1, column: at + 1, message: labFormatText.specialSpace({ code }) };
+}
+
+function parseAsWritten<Value>(
+  source: YamlFile,
+  schema: Schema | ((value: unknown) => Schema),
+  validate: (value: Value) => readonly LabFieldError[],
+): Parsed<{ readonly value: Value }> {
   const { file, text } = source;
   const parsed = parseYaml(text, "1.2");
   if (parsed.kind === "error") {

@@ -198,6 +198,10 @@ notNamespaced:
   source: w71917
   linted: 59vq32
   text: '{type} 不属于任何命名空间'
+specialSpace:
+  source: 2hn0ty
+  linted: dnlow0
+  text: 这里有不换行空格或其他特殊空格（{code}），YAML 不把它当作空格；请改为普通空格
 notYaml:
   source: i5yigu
   linted: 1ksji3

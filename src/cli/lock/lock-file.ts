@@ -1,3 +1,4 @@
+import { explainSlip, wordsFrom } from "@workbook/labs";
 import { COURSE_PARTS } from "../../cards/course.ts";
 import { isRecord } from "../../runtime/protocol/record.ts";
 import type { Exercise } from "../assignment/exercise.ts";
@@ -5,6 +6,7 @@ import { isWeight, WEIGHT_MAX, type Weights } from "../assignment/weights.ts";
 import { customQuizOf, type KeyPaths } from "../custom-labs/loaded-labs.ts";
 import { hashForHandout } from "../custom-labs/salted-hash.ts";
 import { InvalidInput } from "../invalid.ts";
+import { translation } from "../language.ts";
 import { printable } from "../output/printable.ts";
 import { LOCK, readText } from "../submission/submission-directory.ts";
 import { cliText } from "../text.ts";
@@ -115,6 +117,8 @@ function parseJson(text: string, path: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new InvalidInput(cliText.notJson(), { file: path });
+    const slip = explainSlip(LOCK, text, wordsFrom(translation()).common.phrases);
+    if (slip === undefined) throw new InvalidInput(cliText.notJson(), { file: path });
+    throw new InvalidInput(printable(cliText.invalidJson({ cause: slip.text })), { file: path, line: slip.line });
   }
 }
