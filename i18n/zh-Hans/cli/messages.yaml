@@ -1121,6 +1121,22 @@ moodleScale:
   source: tuxm9q
   linted: 33la0t
   text: 这份 Moodle 作业按等级评分。请改为按分数评分，再重新下载评分表
+canvasScale:
+  source: e2gy4p
+  linted: 4w83sy
+  text: 成绩“{grade}”不符合 Canvas 导出分数的写法，这份作业可能使用了 GPA Scale。请把它的“Display Grade as”设为 Points，再重新导出成绩册
+checkCanvasPoints:
+  source: r4brq7
+  linted: 5x7woa
+  text: 'workbook: 导入前，请在 Canvas 中编辑“{column}”，确认“Display Grade as”是 Points。如果是 Complete/Incomplete，任何高于 0 的分数都会变成满分；如果是 GPA Scale，成绩可能被调低'
+checkCanvasGroups:
+  source: 4wftiz
+  linted: u41n5c
+  text: 'workbook: 还请确认没有勾选“This is a Group Assignment”。如果已勾选，请去掉 --zero-missing 重新评分，因为一位成员的 0 分可能覆盖全组的成绩'
+checkMoodleZeros:
+  source: 1kksdu
+  linted: c1b42y
+  text: 'workbook: Moodle 5.3 会忽略导入的 0 分。导入后，请在它的评分表中检查下列学员，并补填缺少的 0 分：{names}'
 invalidMaximum:
   source: gwkkoe
   linted: fuyotp
@@ -1161,6 +1177,10 @@ noRow.missing:
   source: 577lt8
   linted: 4wnm6f
   text: 没有找到这份作业的作答。加上 --zero-missing 可记 0 分
+noRow.group:
+  source: 1vrguq
+  linted: tvxi6z
+  text: 没有上传作答，但下载的文件中有小组“{group}”的作答，所以这位学员可能是某个小组的成员。0 分可能覆盖全组的成绩，如果确实应记 0 分，请在 Canvas 中手动填入
 noRow.lower:
   source: i9rl1l
   linted: pvm99p

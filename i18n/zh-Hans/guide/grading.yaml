@@ -82,8 +82,8 @@ return-feedback:
 
     `--moodle-comments` 会把同样的文本写入 Moodle 导入文件的 `Feedback comments` 列。它会替换上一次导入的反馈，并保留你写在前后的评语。你修改过的反馈会保留，新反馈接在后面。
 import-into-canvas-or-moodle:
-  source: 5srgjq
-  linted: 3oveo3
+  source: 0w301i
+  linted: bwbjt8
   text: |-
     ## 导入 Canvas 或 Moodle
 
@@ -99,12 +99,15 @@ import-into-canvas-or-moodle:
     | 不写入的情况 | 除非加上 |
     | --- | --- |
     | 没有提交任何作答 | `--zero-missing` |
+    | 同上，且从 Canvas 下载的作答中有小组 | |
     | 导出文件中已有更高的成绩或字母等级 | `--lower-grades` |
     | 部分作答未能读取，或达到了上限 | |
     | 学员已获准免交 | |
 
-    - **Canvas**：`week-1` 会填入作业“Week 1”，也可以用 `--canvas-assignment` 指定别的标题或 ID。在小组作业中，只有上传文件的成员算作交了作业，而 Canvas 会把任何一位成员的成绩记给整个小组。
-    - **Moodle**：作业必须按分数评分，不能按等级。小组作业按评分表的 `Group` 列计给每位成员。下载评分表之后改动过的成绩，Moodle 会跳过，所以再次导入前要重新下载。
+    - **Canvas**：`week-1` 会填入作业“Week 1”，也可以用 `--canvas-assignment` 指定别的标题或 ID。从导出文件看不出下面两项设置，所以导入前要到作业中检查：
+      - “Display Grade as”必须是 Points。如果是 Complete/Incomplete，任何高于 0 的分数都会变成满分。如果是 GPA Scale，成绩可能被调低；命令若在导出文件中认出这种等级的标签，会拒绝执行。
+      - 如果勾选了“This is a Group Assignment”，就不要加 `--zero-missing`。只有上传文件的成员算作交了作业，而 Canvas 会把任何一位成员的成绩记给整个小组，所以一个 0 分就可能覆盖全组的成绩。
+    - **Moodle**：作业必须按分数评分，不能按等级。小组作业按评分表的 `Group` 列计给每位成员。下载评分表之后改动过的成绩，Moodle 会跳过，所以再次导入前要重新下载。Moodle 5.3 会忽略导入的 0 分，所以要检查命令列出的学员，并手动填入 0 分。
 
     两种格式都依据导入程序的源码编写，尚未在实际运行的 Canvas 或 Moodle 上测试。
 split-a-large-class:

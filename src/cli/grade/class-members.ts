@@ -15,6 +15,8 @@ export interface Member {
   readonly identifiers: readonly string[];
   /** The participant or group that Moodle named the uploads after. */
   readonly moodleName: string | undefined;
+  /** The learner or group that Canvas named the uploads after. Anonymous ones have none. */
+  readonly canvasName: string | undefined;
   readonly directory: TreeDirectory;
   readonly isFromLms: boolean;
   readonly isLate: boolean;
@@ -114,5 +116,7 @@ function memberOf(root: TreeDirectory, name: string, parts: readonly Part[]): Me
   const directory = only === undefined || isFromLms ? joined : only;
   const identifiers = uploads.flatMap(({ person, id }) => [person, id]);
   const moodleName = parts.find(({ entry }) => MOODLE.test(entry.name))?.upload?.person;
-  return { name, aliases, identifiers, moodleName, directory, isFromLms, isLate: uploads.some(({ isLate }) => isLate) };
+  const canvasName = moodleName === undefined ? uploads.find(({ person, id }) => person !== id)?.person : undefined;
+  const isLate = uploads.some((upload) => upload.isLate);
+  return { name, aliases, identifiers, moodleName, canvasName, directory, isFromLms, isLate };
 }

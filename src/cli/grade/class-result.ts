@@ -8,13 +8,15 @@ export interface GradedLearner {
   readonly path: string;
   /** The other columns of the roster. */
   readonly details?: Readonly<Record<string, string>>;
+  /** For a learner without an upload: one of the groups that a download from Canvas has, if it has any. */
+  readonly canvasGroup?: string | undefined;
   readonly labs: number;
   readonly passedLabs: number;
   readonly points: number;
   readonly maxPoints: number;
 }
 
-type NamedLearner = Pick<GradedLearner, "path" | "details"> & { readonly name: string };
+type NamedLearner = Pick<GradedLearner, "path" | "details" | "canvasGroup"> & { readonly name: string };
 
 interface Result {
   readonly id: string;
@@ -28,7 +30,7 @@ interface Result {
 export function learnersOf(learners: readonly NamedLearner[], labs: readonly Result[]): readonly GradedLearner[] {
   const maxPointsByLab = [...new Map(labs.map((lab) => [lab.id, lab.maxPoints]))];
   const byLearner = Map.groupBy(labs, ({ learner }) => learner);
-  return learners.map(({ name, path, details }) => {
+  return learners.map(({ name, path, details, canvasGroup }) => {
     const results = byLearner.get(name) ?? [];
     const passedLabs = results.filter((lab) => lab.passed).length;
     const totals = {
@@ -37,6 +39,6 @@ export function learnersOf(learners: readonly NamedLearner[], labs: readonly Res
       points: sumOfPoints(results.map((lab) => lab.points)),
       maxPoints: sumOfPoints(maxPointsByLab.map(([, maxPoints]) => maxPoints)),
     };
-    return { name, path, ...(details === undefined ? {} : { details }), ...totals };
+    return { name, path, ...(details === undefined ? {} : { details }), canvasGroup, ...totals };
   });
 }

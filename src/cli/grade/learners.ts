@@ -31,7 +31,7 @@ import type { GradeOptions, GradeRequest } from "./grade-options.ts";
 import { type Contents, contentsBelow, isMarked, type Target } from "./grade-targets.ts";
 import { distinctNames, foldedName, reducedName, spellingsOf } from "./learner-names.ts";
 import { assignLooseFiles } from "./loose-files.ts";
-import { fullNamesOf, matchRoster } from "./roster-match.ts";
+import { canvasGroupOf, fullNamesOf, matchRoster } from "./roster-match.ts";
 import { moodleLateness, type RosterEntry } from "./roster.ts";
 
 export interface Learner extends Contents {
@@ -40,6 +40,8 @@ export interface Learner extends Contents {
   readonly names: readonly string[];
   /** The group whose members share this work. */
   readonly group?: string | undefined;
+  /** For a learner without an upload: one of the groups that a download from Canvas has, if it has any. */
+  readonly canvasGroup?: string | undefined;
   /** The submissions that `--lab` leaves out, those of retired labs, and levels that are not assigned. */
   readonly skipped?: Contents["targets"];
   /** The learner's directory, as reports show it. */
@@ -229,6 +231,9 @@ function classIn(classRoot: TreeDirectory, options: CohortOptions, terminal: Ter
   if (matched.size === 0 && options.reports.some(({ isImported }) => isImported === true))
     throw new InvalidInput(cliText.nothingToImport(), { file: root.path });
   const groups = Map.groupBy(rows, ({ group }) => group);
+  const [canvasGroup] = rows.flatMap((row, index) =>
+    (matches[index] ?? []).flatMap((member) => canvasGroupOf(row, member) ?? []),
+  );
   const learners = rows.map((row, index): Learner => {
     const { name, directory, group } = row;
     const details = hasMoodleLateness ? { late: moodleLateness(row), ...row.details } : row.details;
@@ -246,7 +251,7 @@ function classIn(classRoot: TreeDirectory, options: CohortOptions, terminal: Ter
       details,
       path: shownPath(join(root.path, directory), workingDirectory),
     };
-    if (member === undefined) return absent;
+    if (member === undefined) return { ...absent, canvasGroup };
     const names = joinList([member, ...others].map((match) => match.name));
     return { ...absent, problem: new InvalidInput(cliText.ambiguousLearner({ names })) };
   });

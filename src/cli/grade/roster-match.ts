@@ -59,6 +59,14 @@ export function fullNamesOf({ person }: RosterEntry): readonly string[] {
   return person === "" ? [] : [...new Set(spellingsOf(person).map(reducedName))];
 }
 
+/** Canvas names a group's upload after the group, with the id of one member. Source: Canvas, lib/content_zipper.rb. */
+export function canvasGroupOf(row: RosterEntry, { canvasName }: Member): string | undefined {
+  const names = fullNamesOf(row);
+  return canvasName === undefined || names.length === 0 || names.includes(reducedName(canvasName))
+    ? undefined
+    : canvasName;
+}
+
 /** Moodle drops some punctuation from a group's name, but `Team 1.2` and `Team 12` may be two groups. */
 function isDirectoryOfGroup(name: string, { group }: RosterEntry, groups: ReadonlySet<string | undefined>): boolean {
   return name === group || !groups.has(name);

@@ -7,7 +7,7 @@ import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
-import { type ImportFile, type ImportOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+import { type ImportFile, type ImportOptions, maximumIn, numberIn, scoresOf } from "./lms-scores.ts";
 
 /** Canvas takes every column after `Section` as an assignment. Only some accounts accept `LastName,FirstName` in place of `Student`. */
 const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
@@ -25,8 +25,15 @@ export function canvas(options: ImportOptions, terminal: Terminal): (document: G
   const column = heading.toLowerCase();
   const { file, pointsPossible } = roster;
   const maximum = maximumIn(pointsPossible?.cells.get(column), { file, line: pointsPossible?.line });
+  refuseScale(roster, column);
   return (document) => {
     const scores = scoresOf(document, roster, { ...options, heading: column, maximum }, terminal);
+    // An export shows neither the type of an assignment nor its groups.
+    if (existing !== undefined) {
+      terminal.error(`${printable(cliText.checkCanvasPoints({ column: existing }))}\n`);
+      if (options.zeroesMissing && scores.some(({ score }) => score === 0))
+        terminal.error(`${cliText.checkCanvasGroups()}\n`);
+    }
     const text = csvText([
       ["Student", "ID", ...COPIED, heading],
       ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? document.learners?.[0]?.maxPoints ?? ""],
@@ -39,6 +46,21 @@ export function canvas(options: ImportOptions, terminal: Terminal): (document: G
     ]);
     return { text, column: heading, rows: scores.length };
   };
+}
+
+/**
+ * Canvas exports points with two decimals, but a GPA scale as its labels, which may be numbers too. An import would take
+ * a score for such a label. A spreadsheet drops the decimals, but then also those of the maximum. Source: Canvas,
+ * lib/gradebook_exporter.rb.
+ */
+function refuseScale({ file, rows, pointsPossible }: Roster, column: string): void {
+  const isPoints = (cell = ""): boolean => /[.,]\d\d$/.test(cell);
+  if (!isPoints(pointsPossible?.cells.get(column))) return;
+  for (const { cells, line } of rows) {
+    const grade = (cells.get(column) ?? "").trim();
+    if (numberIn(grade) !== undefined && !isPoints(grade))
+      throw new InvalidInput(printable(cliText.canvasScale({ grade })), { file, line });
+  }
 }
 
 function assignmentColumn(

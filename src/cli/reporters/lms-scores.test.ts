@@ -105,6 +105,44 @@ test.each(["canvas", "moodle"] as const)("%s never gets a part of the work as th
   expect((await grade(`${LOCKED} --weight ${SECOND}=0`)).grades).toMatchObject({ half: 10, idle: 0 });
 });
 
+/** A download from Canvas with one solved upload, which is named after `uploader`, and a learner who has none. */
+async function canvasClass(uploader: string, grade = "") {
+  const { run, read, write } = desk();
+  await run(`start ${FIRST} --assignment week --solution`);
+  for (const file of ["web.yaml", "workbook.yaml"])
+    write(`class/${uploader}_1_9_${file}`, read(`week/${FIRST}/${file}`));
+  write(
+    "export.csv",
+    `Student,ID,Section,Week (7)\nPoints Possible,,,10.00\n"Müller, Ada",1,,${grade}\n"Chen, Ben",2,,\n`,
+  );
+  return (options = "") => run(`grade class --roster export.csv --reporter canvas ${LOCKED} ${options}`.trim());
+}
+
+test("Canvas gets no zeros if the download shows groups, because one would replace its group's grade", async () => {
+  const { out, error } = await (await canvasClass("team1"))("--zero-missing");
+  expect(out).toMatch(/Ada",1,,,,10\r\n$/);
+  expect(error).toMatch(/no row for Chen, Ben.*group "team1"/);
+});
+
+test("Canvas gets zeros otherwise, with what the export cannot show", async () => {
+  const { out, error } = await (await canvasClass("müllerada", "7.00"))("--zero-missing");
+  expect(out).toMatch(/Ben",2,,,,0\r\n$/);
+  expect(error).toMatch(/"Week \(7\)".*Complete\/Incomplete[^]*Group Assignment/);
+});
+
+test("an export with the labels of a GPA scale is refused", async () => {
+  expect(await (await canvasClass("müllerada", "4.0"))()).toMatchObject({
+    code: 2,
+    out: "",
+    error: expect.stringMatching(/export.csv:3.*"4.0".*GPA Scale/),
+  });
+});
+
+test("the learners whose 0 Moodle may ignore are named", async () => {
+  const { error } = await (await classOf("moodle"))(`${LOCKED} --zero-missing --lower-grades`);
+  expect(error).toMatch(/Moodle 5.3 .*: idle \(4\), absent \(9\), elsewhere \(10\)\n/);
+});
+
 test.each(["canvas", "moodle"] as const)("%s requires --locked", async (system) => {
   expect(await (await classOf(system))("")).toEqual({
     code: 2,

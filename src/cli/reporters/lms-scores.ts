@@ -1,5 +1,6 @@
 // What the gradebooks for Canvas and Moodle share: a score for each learner whose work was read and graded.
 import { roundedPoints } from "../assignment/weights.ts";
+import type { GradedLearner } from "../grade/class-result.ts";
 import { type GradedLab, type GradeDocument, type InvalidSubmission, reviewFlags } from "../grade/grade-document.ts";
 import type { Roster, RosterEntry } from "../grade/roster.ts";
 import { isUntouchedWork } from "../grade/untouched-work.ts";
@@ -68,19 +69,20 @@ export function scoresOf(
   const to = column.maximum ?? from;
   const factor = from === 0 || to === 0 ? 1 : to / from;
   if (factor !== 1) error(`${cliText.scaledPoints({ count: from, to })}\n`);
-  const totals = new Map(learners.map(({ name, points }) => [name, points * factor]));
+  const byName = new Map(learners.map((learner) => [learner.name, learner]));
   const results = Map.groupBy(labs, ({ learner }) => learner);
   const errors = Map.groupBy(invalid, ({ learner }) => learner);
   return roster.rows.flatMap((row) => {
-    const points = totals.get(row.name);
+    const learner = byName.get(row.name);
     // The learner is in another shard.
-    if (points === undefined) return [];
-    const score = roundedPoints(points);
+    if (learner === undefined) return [];
+    const score = roundedPoints(learner.points * factor);
     const grade = (row.cells.get(column.heading) ?? "").trim();
+    const canvasGroup = roster.system === "canvas" ? learner.canvasGroup : undefined;
     const reason =
       grade.toUpperCase() === EXCUSED
         ? cliText["noRow.excused"]()
-        : (flawInWork(results.get(row.name) ?? [], errors.get(row.name) ?? [], { ...column, score }) ??
+        : (flawInWork(results.get(row.name) ?? [], errors.get(row.name) ?? [], { ...column, score, canvasGroup }) ??
           conflictWith(grade, score, column));
     if (reason === undefined) return [{ row, score }];
     error(`${printable(cliText.noRow({ name: row.name, reason }))}\n`);
@@ -92,7 +94,7 @@ export function scoresOf(
 function flawInWork(
   labs: readonly GradedLab[],
   errors: readonly InvalidSubmission[],
-  { zeroesMissing, score }: GradeColumn & Pick<Score, "score">,
+  { zeroesMissing, score, canvasGroup }: GradeColumn & Pick<Score, "score"> & Pick<GradedLearner, "canvasGroup">,
 ): string | undefined {
   const unread = errors.find(({ unassigned }) => unassigned !== true);
   if (unread !== undefined) return cliText["noRow.unread"]({ file: formatLocation(unread), score });
@@ -101,6 +103,8 @@ function flawInWork(
   const stopped = labs.find(({ limit }) => limit !== undefined);
   if (stopped !== undefined) return cliText["noRow.stopped"]({ id: stopped.id });
   const isMissing = labs.every(({ notGraded }) => notGraded === "missing");
+  // Canvas applies each row to the whole group in turn, so a 0 could replace the grade of the member who uploaded.
+  if (isMissing && canvasGroup !== undefined) return cliText["noRow.group"]({ group: canvasGroup });
   return isMissing && !zeroesMissing ? cliText["noRow.missing"]() : undefined;
 }
 
@@ -121,7 +125,7 @@ export function maximumIn(text: string | undefined, location: InputLocation): nu
 }
 
 /** Reads `100`, `100.00`, `100,00` or `1,000.00`. */
-function numberIn(text: string): number | undefined {
+export function numberIn(text: string): number | undefined {
   const plain = text.replaceAll(/[.,\s](?=\d{3}[.,])/g, "").replace(/,(?!\d{3}$)/, ".");
   return /^\d+(?:\.\d+)?$/.test(plain) ? Number(plain) : undefined;
 }

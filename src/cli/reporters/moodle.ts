@@ -2,11 +2,12 @@
 import type { GradeDocument } from "../grade/grade-document.ts";
 import { hasMoodleColumn } from "../grade/roster.ts";
 import { InvalidInput } from "../invalid.ts";
+import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
-import { cliText } from "../text.ts";
+import { cliText, joinList } from "../text.ts";
 import { csvText } from "./csv.ts";
 import { feedbackByLearner } from "./feedback.ts";
-import { type ImportFile, type ImportOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+import { type ImportFile, type ImportOptions, maximumIn, numberIn, scoresOf } from "./lms-scores.ts";
 import { withFeedback } from "./moodle-comment.ts";
 
 /** Moodle requires all but the name. Without a column for feedback, it keeps the teacher's comments. */
@@ -29,6 +30,12 @@ export function moodle(options: ImportOptions, terminal: Terminal): (document: G
   return (document) => {
     const feedback = hasComments ? feedbackByLearner(document) : undefined;
     const scores = scoresOf(document, roster, { ...options, heading: "grade", maximum }, terminal);
+    // Moodle 5.3 takes 0 for no change, however it is written. Source: Moodle 5.3.2, mod/assign/feedback/offline/locallib.php.
+    const zeroed = scores.filter(({ row, score }) => score === 0 && numberIn(row.cells.get("grade") ?? "") !== 0);
+    if (zeroed.length > 0)
+      terminal.error(
+        `${printable(cliText.checkMoodleZeros({ names: joinList(zeroed.map(({ row }) => row.name)) }))}\n`,
+      );
     const text = csvText([
       hasComments ? [...HEADINGS, COMMENTS] : HEADINGS,
       ...scores.map(({ row, score }) => [
