@@ -130,6 +130,14 @@ disclaimer:
   source: s25ele
   linted: kromyi
   text: 演练不运行你的代码，只在模拟集群里运行清单，所以结果仅在所列假设下成立。
+undeclaredPort:
+  source: i0ykzm
+  linted: lbrcir
+  text: '{users} 中设置了端口 {port}，演练假设它监听这个端口，但 Pod 只指明了 {ports}。请改正端口；如果程序确实监听该端口，就声明它。'
+nearMiss:
+  source: enubo1
+  linted: mvwfi6
+  text: 它需要 `{named}`，演练假设该对象存在，但输入中只有 `{supplied}`。如果你指的是后者，请改正引用。
 assumed exit:
   source: 1c9i38
   linted: 510ybf

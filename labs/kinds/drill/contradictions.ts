@@ -7,7 +7,7 @@ import type { DrillContradiction, DrillNote } from "./report.ts";
 import { isBeside, selects } from "./selectors.ts";
 import { isSidePortName } from "./services.ts";
 import { PROBES } from "./subject.ts";
-import { containersOf, isHook, isOwned, podSpecOf, settingsOf, type Surroundings } from "./surroundings.ts";
+import { containersOf, isHook, isOwned, mentionsPort, podSpecOf, type Surroundings } from "./surroundings.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
 
 export function contradictionsIn(all: readonly Manifest[], surroundings: Surroundings): readonly DrillContradiction[] {
@@ -77,14 +77,7 @@ function missingTargetPorts(
     declared.some(({ name, containerPort }) => [name, containerPort].includes(targetOf(port)));
   const isMentioned = (port: unknown): boolean =>
     containers.some((container) => probedPortsOf(container).includes(port)) ||
-    workloads.some((workload) =>
-      containersOf(workload)
-        .flatMap((container) => [
-          ...settingsOf(container, workload, byId).map(({ value }) => value),
-          ...[container.command, container.args].flat(),
-        ])
-        .some((text) => String(text).split(/\D+/).includes(String(port))),
-    );
+    workloads.some((workload) => mentionsPort(workload, port, byId));
   const declaresAll = containers.every(
     (container) => listAt(container, "ports").length > 0 || !isRunning(container, workloads),
   );

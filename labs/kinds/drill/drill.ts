@@ -11,9 +11,10 @@ import { contradictionsIn, warningsOn } from "./contradictions.ts";
 import { findSubjects } from "./find.ts";
 import { explainKeptConnections } from "./kept-connections.ts";
 import { idOf, type Manifest } from "./manifest.ts";
+import { nearMissesIn } from "./near-misses.ts";
 import { applyPatch, parsePatch } from "./patches/patches.ts";
 import { nodeCountOf } from "./placement.ts";
-import { portAssumptionsOf } from "./ports.ts";
+import { portAssumptionsOf, portWarningsOn } from "./ports.ts";
 import { readInput } from "./input/read.ts";
 import { patched, repair } from "./patches/repair.ts";
 import {
@@ -95,11 +96,16 @@ export function planDrills(input: DrillInput): DrillPlan | DrillRefusal {
     const removal = manifest.writtenVersion === undefined ? removalOf(manifest) : undefined;
     return removal ?? sentence("refused", { object: idOf(object), cause: redact(cause, input, manifests) });
   });
+  const contradictions = distinct(contradictionsIn(manifests, surroundings));
   const overview = {
     assumptions,
     workloads: subjects.map(workloadOf),
-    contradictions: distinct(contradictionsIn(manifests, surroundings)),
-    warnings: warningsOn(manifests, surroundings),
+    contradictions,
+    warnings: distinct([
+      ...warningsOn(manifests, surroundings),
+      ...subjects.flatMap((subject) => portWarningsOn(subject, contradictions)),
+      ...nearMissesIn(manifests, surroundings),
+    ]),
     standIns: distinct([
       ...subjects.flatMap(standInsFor),
       ...missingTargets(manifests, surroundings),

@@ -4,10 +4,10 @@ import { probeCaveats } from "./caveats.ts";
 import { without } from "./manifest.ts";
 import type { Proposal, Remedy } from "./patches/patches.ts";
 import { containerPatch } from "./pod-patches.ts";
-import { declaredTcpPorts, namesPort } from "./ports.ts";
+import { declaredTcpPorts, doubtfulPortsOf, namesPort } from "./ports.ts";
 import { SLOWDOWN } from "./reduce.ts";
 import { ADDED_PROBE_PERIOD_SECONDS, callsItself, holdsData } from "./state.ts";
-import { runningContainers, type Subject, type Target } from "./subject.ts";
+import { probedPort, runningContainers, type Subject, type Target } from "./subject.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
 
 export function readinessRemedy(subject: Subject, target: Target): Remedy {
@@ -25,10 +25,22 @@ export function readinessRemedy(subject: Subject, target: Target): Remedy {
   };
 }
 
-/** A new probe copies the liveness probe. A command or a header may hold a credential, which must not enter a report, so such a probe becomes a test of its port. */
+/** A new probe copies the liveness probe, unless that would repeat a wrong port. */
 export function startupRemedy(subject: Subject, target: Target): Remedy {
-  const { name, startupProbe, livenessProbe = {} } = target.container;
-  if (startupProbe !== undefined) return patientProbe(subject, target, {});
+  const { container } = target;
+  if (container.startupProbe !== undefined) return patientProbe(subject, target, {});
+  const port = probedPort(container, container.livenessProbe);
+  if (port !== undefined && doubtfulPortsOf(subject).includes(port)) return sentence("noPatchProbePort", { port });
+  const remedy = copyOfLivenessProbe(subject, target);
+  const declared = declaredTcpPorts(subject.pod);
+  if (!("patch" in remedy) || port === undefined || declared.length === 0 || declared.includes(port)) return remedy;
+  const caveat = sentence("caveat port", { container: container.name, port });
+  return { ...remedy, caveats: [caveat, ...(remedy.caveats ?? [])] };
+}
+
+/** A command or a header may hold a credential, which must not enter a report, so such a probe becomes a test of its port. */
+function copyOfLivenessProbe(subject: Subject, target: Target): Remedy {
+  const { name, livenessProbe = {} } = target.container;
   const copy = { ...without(livenessProbe, ["initialDelaySeconds"]), periodSeconds: ADDED_PROBE_PERIOD_SECONDS };
   const { exec, httpGet } = livenessProbe;
   if (exec === undefined && httpGet?.httpHeaders === undefined) return patientProbe(subject, target, copy);

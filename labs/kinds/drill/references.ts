@@ -59,6 +59,50 @@ export function isFilledLater({ object }: Manifest): boolean {
   return isMarked || object["type"] === "kubernetes.io/service-account-token";
 }
 
+/** The ids of the objects that this one needs. */
+export function objectsNamedBy(manifest: Manifest): readonly string[] {
+  const claims = listAt(podSpecOf(manifest), "volumes").map((volume) =>
+    fieldAt(volume, "persistentVolumeClaim", "claimName"),
+  );
+  return [
+    ...dataReferencesOf(manifest).map(({ id }) => id),
+    ...podReferencesOf(manifest),
+    ...claims.flatMap((name) => idsOf(namespaceOf(manifest.object), "PersistentVolumeClaim", name)),
+    ...storageClassesOf(manifest),
+    ...backendsOf(manifest).map(({ id }) => id),
+    ...[scaleTargetOf(manifest) ?? []].flat(),
+  ];
+}
+
+/** The ids of the objects that the Pods need, besides their ConfigMaps, Secrets and volumes. */
+export function podReferencesOf(owner: Manifest): readonly string[] {
+  const pod = podSpecOf(owner);
+  const namespace = namespaceOf(owner.object);
+  const account = fieldAt(pod, "serviceAccountName") ?? fieldAt(pod, "serviceAccount");
+  return [
+    ...listAt(pod, "imagePullSecrets").flatMap(({ name }) => idsOf(namespace, "Secret", name)),
+    ...(account === "default" ? [] : idsOf(namespace, "ServiceAccount", account)),
+    ...classIdsOf("PriorityClass", fieldAt(pod, "priorityClassName")),
+    ...classIdsOf("RuntimeClass", fieldAt(pod, "runtimeClassName")),
+  ];
+}
+
+/** Of a claim, or of a StatefulSet's templates for claims. */
+export function storageClassesOf({ object }: Manifest): readonly string[] {
+  return [object, ...listAt(object.spec, "volumeClaimTemplates")].flatMap((claim) =>
+    classIdsOf("StorageClass", fieldAt(claim, "spec", "storageClassName")),
+  );
+}
+
+function idsOf(namespace: string, kind: string, name: unknown): readonly string[] {
+  return typeof name === "string" && name !== "" ? [idIn(namespace, kind, name)] : [];
+}
+
+/** A class has no namespace, and Kubernetes supplies those whose names begin with `system-`. */
+function classIdsOf(kind: string, name: unknown): readonly string[] {
+  return String(name).startsWith("system-") ? [] : idsOf("default", kind, name);
+}
+
 export interface Backend {
   /** The id of a Service. */
   readonly id: string;

@@ -2,9 +2,17 @@
 import { type Api, milliValue } from "@workbook/engine";
 import { shutdownDelayOf } from "./annotations.ts";
 import { hookOf } from "./hooks.ts";
-import { fieldAt, idIn, idOf, isFields, type Manifest, namespaceOf, noteOn } from "./manifest.ts";
+import { idIn, idOf, isFields, type Manifest, namespaceOf, noteOn } from "./manifest.ts";
 import { assumedNodeLabels, customTopologyKeys, needsOtherPods } from "./placement.ts";
-import { backendsOf, dataReferencesOf, isFilledLater, lacksKey, scaleTargetOf } from "./references.ts";
+import {
+  backendsOf,
+  dataReferencesOf,
+  isFilledLater,
+  lacksKey,
+  podReferencesOf,
+  scaleTargetOf,
+  storageClassesOf,
+} from "./references.ts";
 import type { DrillNote } from "./report.ts";
 import { PROBES, runningContainers, servicesOf, type Subject } from "./subject.ts";
 import type { Surroundings } from "./surroundings.ts";
@@ -16,7 +24,10 @@ export function standInsFor(subject: Subject): readonly DrillNote[] {
   const autoscaler = subject.scaler ?? subject.autoscaler;
   const { byId } = subject.surroundings;
   const data = dataReferencesOf(workload);
-  const missing = [...data.map(({ id }) => id), ...referencesOf(subject)].filter((id) => !byId.has(id)).map(assumed);
+  const classes = [...subject.related, workload].flatMap(storageClassesOf);
+  const missing = [...data.map(({ id }) => id), ...podReferencesOf(workload), ...classes]
+    .filter((id) => !byId.has(id))
+    .map(assumed);
   const laterKeys = data.flatMap((reference): readonly DrillNote[] => {
     const source = byId.get(reference.id);
     if (source === undefined || !lacksKey(source, reference) || !isFilledLater(source)) return [];
@@ -41,23 +52,6 @@ export function standInsFor(subject: Subject): readonly DrillNote[] {
 
 function assumed(id: string): DrillNote {
   return { subject: id, message: sentence("standInMissing") };
-}
-
-/** The ids of the objects that the Pods need, besides their ConfigMaps and Secrets. */
-function referencesOf({ pod, workload, related }: Subject): readonly string[] {
-  const local = (kind: string, name: string | undefined): readonly string[] =>
-    name ? [idIn(namespaceOf(workload.object), kind, name)] : [];
-  const global = (kind: string, name: unknown): readonly string[] =>
-    typeof name === "string" && name !== "" && !name.startsWith("system-") ? [idIn("default", kind, name)] : [];
-  const account = pod.serviceAccountName ?? pod.serviceAccount;
-  const claims = [...related.map(({ object }) => object), ...(workload.object.spec.volumeClaimTemplates ?? [])];
-  return [
-    ...(pod.imagePullSecrets ?? []).flatMap(({ name }) => local("Secret", name)),
-    ...local("ServiceAccount", account === "default" ? undefined : account),
-    ...global("PriorityClass", pod.priorityClassName),
-    ...global("RuntimeClass", pod.runtimeClassName),
-    ...claims.flatMap(({ spec }) => global("StorageClass", fieldAt(spec, "storageClassName"))),
-  ];
 }
 
 /** The Services that Ingresses and routes name, and the workloads that autoscalers name, if the input lacks them. */

@@ -79,6 +79,16 @@ export function settingsOf(container: Api.Container, owner: Manifest, byId: Surr
   }));
 }
 
+/** Whether a variable or an argument of some container has this number. */
+export function mentionsPort(owner: Manifest, port: unknown, byId: Surroundings["byId"]): boolean {
+  return containersOf(owner)
+    .flatMap((container) => [
+      ...settingsOf(container, owner, byId).map(({ value }) => value),
+      ...[container.command, container.args].flat(),
+    ])
+    .some((text) => String(text).split(/\D+/).includes(String(port)));
+}
+
 /** The words of a value. Without one, the endings of the name stand for it, as `cart-api` does in `SHOP_CART_API_URL`. */
 export function hostsIn({ name, value }: Setting): readonly string[] {
   if (value !== undefined) return value.toLowerCase().match(/[a-z][a-z\d-]*/g) ?? [];

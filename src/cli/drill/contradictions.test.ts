@@ -109,7 +109,7 @@ test("the command fails, lists what it assumes beside the verdict, and takes a b
     "--workload web --save-baseline known.yaml --reason old --reporter pretty --reporter junit=out.xml",
   );
   expect(code).toBe(1);
-  expect(out).toMatch(/! deployment\/web.*`replicas: 2`[^]*✗ deployment\/web \(app.yaml:1\).*`DB_HOSTT`/);
+  expect(out).toMatch(/✗ deployment\/web \(app.yaml:1\).*`DB_HOSTT`[^]*! deployment\/web.*`replicas: 2`/);
   expect(out).toMatch(/Assumed to exist.*service\/gone\.\n1 passed, 2 failed, 0 not tried\n$/);
   expect(readFileSync(join(home, "out.xml"), "utf8")).toMatch(/<failure message="It needs the key/);
   expect(await drill("--baseline known.yaml")).toMatchObject({ code: 0, out: expect.stringContaining("2 accepted") });

@@ -16,6 +16,7 @@ import {
   standingOf,
   type ReportStyle,
   summaryOf,
+  warningSections,
   workloadSection,
 } from "./report-sections.ts";
 
@@ -36,14 +37,20 @@ export function prettyDrills(document: DrillDocument, layout: Layout): string {
   const table = rows.map((row) => row.map(padded).join("  ").trimEnd());
   const blocks = [
     ...(table.length === 0 ? [] : [[...table, summaryOf(document), drillReportText.legend()]]),
-    ...sectionsOf(document, layout, PLAIN).map(({ heading, items, patch }) => [
-      heading,
-      ...items.flatMap(({ text, details = [] }) => [`  ${text}`, ...details.map((line) => `      ${line}`)]),
-      ...(patch === undefined ? [] : [`  ${drillReportText.patchHeading()}`, ...indented(patch)]),
-    ]),
-    [...closingLines(document, layout), ...assumedLines(document, PLAIN), summaryOf(document)],
-  ];
+    ...sectionsOf(document, layout, PLAIN).map(plainSection),
+    closingLines(document, layout),
+    ...warningSections(document, PLAIN).map(plainSection),
+    [...assumedLines(document, PLAIN), summaryOf(document)],
+  ].filter((lines) => lines.length > 0);
   return blocks.map((lines) => `${lines.map(printable).join("\n")}\n`).join("\n");
+}
+
+function plainSection({ heading, items, patch }: Section): readonly string[] {
+  return [
+    heading,
+    ...items.flatMap(({ text, details = [] }) => [`  ${text}`, ...details.map((line) => `      ${line}`)]),
+    ...(patch === undefined ? [] : [`  ${drillReportText.patchHeading()}`, ...indented(patch)]),
+  ];
 }
 
 const MARKDOWN: ReportStyle = {
@@ -64,17 +71,21 @@ export function markdownDrills(document: DrillDocument, layout: Layout): string 
     ...problems.map((text) => `- ${inline(text)}\n`),
     ...(table === undefined ? [] : [table, `${inline(drillReportText.legend())}\n`]),
     ...assumedLines(document, MARKDOWN).map((line) => `${inline(line)}\n`),
-    ...sectionsOf(document, layout, MARKDOWN).flatMap(({ heading, items, patch }) => [
-      `### ${inline(heading)}\n`,
-      items
-        .flatMap(({ text, details = [] }) => [`- ${inline(text)}\n`, ...details.map((line) => `  - ${inline(line)}\n`)])
-        .join(""),
-      ...(patch === undefined
-        ? []
-        : [`${drillReportText.patchHeading()}\n`, `${indented(patch).map(printable).join("\n")}\n`]),
-    ]),
+    ...[...warningSections(document, MARKDOWN), ...sectionsOf(document, layout, MARKDOWN)].flatMap(markdownSection),
     ...closingLines(document, layout).map((line) => `${inline(line)}\n`),
   ].join("\n");
+}
+
+function markdownSection({ heading, items, patch }: Section): readonly string[] {
+  return [
+    `### ${inline(heading)}\n`,
+    items
+      .flatMap(({ text, details = [] }) => [`- ${inline(text)}\n`, ...details.map((line) => `  - ${inline(line)}\n`)])
+      .join(""),
+    ...(patch === undefined
+      ? []
+      : [`${drillReportText.patchHeading()}\n`, `${indented(patch).map(printable).join("\n")}\n`]),
+  ];
 }
 
 /** Only code is marked up, because a sentence may quote the reader's files. A stray backtick must not join a span's own. */

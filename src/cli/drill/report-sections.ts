@@ -99,32 +99,38 @@ function joinSentences(sentences: readonly string[]): string {
   return sentences.join(" ").replaceAll("\u3002 ", "\u3002");
 }
 
-/** The warnings, the contradictions, what was not tried, and the entries that accept nothing. */
-export function gateSections(document: DrillDocument, { name }: ReportStyle): readonly Section[] {
-  const { warnings, contradictions, untried, unmatched } = document;
-  const itemOf = (note: ReportedNote, mark: string): Item => {
-    const { subject, file = subject, message, accepted } = note;
-    const label =
-      file === subject
-        ? name(placeOf({ ...note, file }))
-        : reportText.withDetail({ text: name(subject), detail: placeOf(note) });
-    const text = `${accepted === undefined ? mark : MARKS.accepted} ${reportText.labeled({ label, value: message })}`;
-    return { text, details: accepted === undefined ? [] : [acceptedLine(accepted)] };
-  };
+/** They go beside the summary, because a pass may rest on a mistake that they name. */
+export function warningSections({ warnings }: DrillDocument, style: ReportStyle): readonly Section[] {
+  const items = warnings.map((note) => noteItem(note, "!", style));
+  return items.length === 0 ? [] : [{ heading: sayDrill({ id: "warningsHeading" }), items }];
+}
+
+/** The contradictions, what was not tried, and the entries that accept nothing. */
+export function gateSections(document: DrillDocument, style: ReportStyle): readonly Section[] {
+  const { contradictions, untried, unmatched } = document;
   return [
-    { heading: sayDrill({ id: "warningsHeading" }), items: warnings.map((note) => itemOf(note, "!")) },
     {
       heading: sayDrill({ id: "contradictionsHeading" }),
-      items: contradictions.map((note) => itemOf(note, MARKS.failed)),
+      items: contradictions.map((note) => noteItem(note, MARKS.failed, style)),
     },
-    { heading: sayDrill({ id: "untriedHeading" }), items: untried.map((note) => itemOf(note, MARKS.untried)) },
+    { heading: sayDrill({ id: "untriedHeading" }), items: untried.map((note) => noteItem(note, MARKS.untried, style)) },
     {
       heading: sayDrill({ id: "unmatchedHeading" }),
       items: unmatched.map((entry) => ({
-        text: reportText.labeled({ label: name(entry.subject), value: unmatchedLine(entry) }),
+        text: reportText.labeled({ label: style.name(entry.subject), value: unmatchedLine(entry) }),
       })),
     },
   ].filter(({ items }) => items.length > 0);
+}
+
+function noteItem(note: ReportedNote, mark: string, { name }: ReportStyle): Item {
+  const { subject, file = subject, message, accepted } = note;
+  const label =
+    file === subject
+      ? name(placeOf({ ...note, file }))
+      : reportText.withDetail({ text: name(subject), detail: placeOf(note) });
+  const text = `${accepted === undefined ? mark : MARKS.accepted} ${reportText.labeled({ label, value: message })}`;
+  return { text, details: accepted === undefined ? [] : [acceptedLine(accepted)] };
 }
 
 /** A long list of names would hide the results. The JSON report has them all. */

@@ -29,8 +29,8 @@ export async function runDrills(
   terminal: Terminal,
 ): Promise<readonly DrillResult[]> {
   const count = threads ?? (workloads.length < THREADED_MIN ? 1 : countThreads(GIB));
-  const perform = (step: Step, tasks: readonly DrillTask[], onOutcome: (outcome: DrillTaskOutcome) => void) =>
-    performTasks(tasks, { threads: count, onOutcome, show: progressOf(step, tasks, terminal) });
+  const perform = (phase: DrillPhase, tasks: readonly DrillTask[], onOutcome: (outcome: DrillTaskOutcome) => void) =>
+    performTasks(tasks, { threads: count, onOutcome, show: progressOf(phase, tasks, terminal) });
   const byWorkload = new Map<string, readonly DrillResult[]>();
   const hasReplays = onReplay !== undefined;
   const runs = workloads.map((workload): DrillTask => ({ kind: "drill", plan, workload, drills, hasReplays }));
@@ -103,17 +103,19 @@ async function performTasks(tasks: readonly DrillTask[], { threads, onOutcome, s
   }
 }
 
-type Step = "progress" | "progressTogether";
+/** Each workload alone, and then their patches together. It names the message that shows the progress. */
+type DrillPhase = "progress" | "progressTogether";
 
-/** How many lines a log gets for one step. */
+/** How many lines a log gets for one phase. */
 const LOG_LINES_MAX = 12;
 
 /** A terminal has one line, which is overwritten. A short run needs no lines in a log. */
-function progressOf(step: Step, tasks: readonly DrillTask[], terminal: Terminal): (index: number) => void {
+function progressOf(phase: DrillPhase, tasks: readonly DrillTask[], terminal: Terminal): (index: number) => void {
   const total = tasks.length;
   return (index) => {
     const workload = tasks[index]?.workload;
-    const text = workload === undefined ? "" : printable(drillReportText[step]({ number: index + 1, total, workload }));
+    const text =
+      workload === undefined ? "" : printable(drillReportText[phase]({ number: index + 1, total, workload }));
     if (terminal.isInteractive === true) terminal.error(`\r\u001b[K${text}`);
     else if (text !== "" && total > 1 && index % Math.ceil(total / LOG_LINES_MAX) === 0)
       terminal.error(`workbook: ${text}\n`);
