@@ -5,6 +5,7 @@ import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup
 import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
 import { claimLab, revokeClaims } from "../runtime/storage/claim-lab.ts";
 import { queuedIds, storedQueue } from "../runtime/storage/command-queue.ts";
+import { forgetDrill } from "../kinds/drill/drill-store.ts";
 import { examStore } from "../kinds/exam/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../kinds/incident/incident-attempt.ts";
 import { ignoreErrors } from "../runtime/storage/ignore-errors.ts";
@@ -64,6 +65,7 @@ export function deleteAllWork(): void {
   for (const id of queuedIds()) storedQueue(id).write([]);
   for (const key of ignoreErrors(() => Object.keys(sessionStorage)) ?? [])
     if (key.startsWith("workbook.")) sessionStorage.removeItem(key);
+  forgetDrill();
   examStore.clear();
   incidentStore.clear();
   otherCopyStore.clear();

@@ -3,7 +3,8 @@ import { dirname, join } from "node:path";
 import type { Page } from "@playwright/test";
 import { DRILL_EXAMPLE } from "@workbook/labs";
 import { strFromU8, unzipSync } from "fflate";
-import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
+import { HARDENED } from "../drill/applications.ts";
+import { axe, AXE, axeInDark, confirmQuestion, expect, test } from "./support/page.ts";
 
 const PASSWORD = "correct-horse-battery";
 const MANIFESTS = Object.values(DRILL_EXAMPLE.files).join("---\n").replaceAll("shop", "store");
@@ -76,7 +77,7 @@ test("a dropped directory leads to a failure, its replay, the patch and a pass",
 
   await detail.getByRole("button", { name: "Copy" }).click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain("readinessProbe");
-  const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  const stored = await page.evaluate(() => JSON.stringify(localStorage));
   expect(page.url() + stored + (await page.content())).not.toContain(PASSWORD);
   expect([...new Set(requests)]).toEqual(["GET "]);
 
@@ -99,13 +100,59 @@ test("the field for a chart's release shows the name in use after the chart is d
   await expect(field).toHaveValue("");
 });
 
-test("the browser asks before a reload discards typed YAML that has been run", async ({ page }) => {
-  await page.goto("/drill/");
-  await page.getByRole("button", { name: /^Paste/ }).click();
-  await page.locator(".drill textarea").fill("kind: Typed\n");
+const SECRET = `---\napiVersion: v1\nkind: Secret\nmetadata: { name: db }\nstringData: { password: ${PASSWORD} }\n`;
+
+async function paste(page: Page, text: string): Promise<void> {
+  await page.getByRole("button", { name: "Paste YAML" }).click();
+  await page.locator(".drill textarea").fill(text);
   await page.locator(".drill-source .button-main").click();
-  await expect(page.locator(".drill-summary")).toContainText("pasted.yaml");
-  expect(await page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })))).toBe(true);
+  await expect(page.locator(".drill-overview h2")).toHaveText("pasted.yaml");
+}
+
+test("the tab keeps the text, the patches and the assumptions until Delete all", { tag: "@ci" }, async ({ page }) => {
+  await page.goto("/drill/");
+  await paste(page, MANIFESTS + SECRET);
+  await page.getByLabel("On SIGTERM").selectOption("exit");
+  await page.getByRole("button", { name: "Apply the patch" }).click();
+  const expectWork = async (): Promise<void> => {
+    await expect(page.locator(".drill-overview h2")).toHaveText("pasted.yaml");
+    await expect(page.locator(".drill-applied")).toBeVisible();
+    await expect(page.locator(".drill-assumptions select")).toHaveValue("exit");
+  };
+  await page.reload();
+  await expectWork();
+  await expect(page.locator(".drill-count")).toHaveText([/^[1-9]\d* lost$/, "0 lost"]);
+  await page.goto("/zh-Hans/drill/");
+  await expectWork();
+  await page.goBack();
+  await expectWork();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain(PASSWORD);
+
+  const other = await page.context().newPage();
+  await other.goto("/progress/");
+  await other.getByRole("button", { name: "Delete all" }).click();
+  await confirmQuestion(other);
+  await expect(page.locator(".drill-overview h2")).toContainText("Example");
+  expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain(PASSWORD);
+});
+
+test("files that the tab cannot keep are not lost silently", async ({ page }) => {
+  await page.goto("/drill/");
+  await paste(page, MANIFESTS);
+  const files = [1, 2, 3].map((number) => [`${number}.yaml`, `${MANIFESTS}# ${"x".repeat(900_000)}\n`]);
+  await dropDirectory(page, Object.fromEntries(files));
+  await expect(page.locator(".drill-source")).toContainText("a reload would lose it");
+  const question = page.waitForEvent("dialog").then((dialog) => dialog.accept());
+  await Promise.all([question, page.reload()]);
+  await expect(page.locator(".drill-source")).toContainText("had no room");
+  await expect(page.locator(".drill-overview h2")).toContainText("Example");
+});
+
+test("a wrong port and a mistyped reference are named beside the verdict", async ({ page }) => {
+  await page.goto("/drill/");
+  const typo = "$&\n          envFrom: [{ secretRef: { name: dbb } }]";
+  await paste(page, HARDENED.replaceAll("ort: http", "ort: 80").replace(/image: .*/, typo) + SECRET);
+  await expect(page.locator(".drill-overview .warning")).toContainText(/port 80.*only 8080.*secret\/dbb.*secret\/db/);
 });
 
 test("the top bar leads to the page, which shows test runs, accepted failures and withheld patches", async ({

@@ -22,8 +22,8 @@ meta.description:
     | `node-loss` | 一个节点断电 | 始终有副本提供服务，其余副本也能恢复 |
     | `slow-start` | 启动耗时变为三倍 | 不陷入重启循环 |
 contradictions:
-  source: unmda7
-  linted: 5zlrto
+  source: sz5ens
+  linted: e28o7z
   text: |-
     ## 相互矛盾的对象
 
@@ -34,12 +34,18 @@ contradictions:
     - Service 或探针指定了任何容器都没有的端口。对于端口号，只有当容器声明了其他端口、Service 不指向其中任何一个，而且探针、变量和参数都没有提到它时，才算失败。
     - HorizontalPodAutoscaler 按利用率扩缩容，但某个容器没有资源请求，LimitRange 也没有为它提供。
 
-    输入中缺少的对象，例如 Secret 或 Ingress 指向的 Service，会假设存在，并列在结论旁边。如果在使用自动扩缩器的同时设置了 `replicas`，会得到警告，因为每次提交都会重置副本数。
+    输入中缺少的对象，例如 Secret 或 Ingress 指向的 Service，会假设存在，并列在结论旁边。下列警告也列在那里，但不会导致失败：
+
+    - 某个引用与你提供的对象名称相近却不相同，例如 `billing-confg` 与 `billing-config`。
+    - Pod 声明了其他端口，请求或探针却发往它没有声明的端口。如果探针的端口不小于 10000，或者有变量或参数提到它，则不会警告。
+    - 在使用自动扩缩器的同时设置了 `replicas`，每次提交都会重置副本数。
 your-files:
-  source: j6npa2
-  linted: m0ct09
+  source: xrgi7q
+  linted: h3f9k3
   text: |-
     ## 你的文件
+
+    只要标签页不关闭，页面就会保留你的文件、补丁和假设，上限约为 2 MB，超出时会给出提示。它们不属于学习进度，也不会随进度导出。浏览器可以恢复已关闭的标签页，所以在公用电脑上，请点击“**移除我的文件**”，或进度页面上的“**全部删除**”。
 
     kustomization 在该路径之外读取的文件（例如它的 base）也会读入。任何输入文件都可以是管道，例如 `-f <(sops -d secrets.yaml)`，其中一个还可以是 `-`。
 

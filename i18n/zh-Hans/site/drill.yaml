@@ -19,9 +19,29 @@ drop:
   linted: pwux4l
   text: 把清单、kustomization 或 chart 拖到页面的任意位置。
 private:
-  source: xvhm8h
-  linted: 49kqps
-  text: 不会上传或保存任何内容。
+  source: pa54f5
+  linted: 5giqdt
+  text: 不会上传任何内容。
+kept:
+  source: nh7aot
+  linted: ofowsb
+  text: 关闭之前，这个标签页会保留你的文件、补丁和假设。它们不会随学习进度保存或导出。
+notKept:
+  source: e2w4xe
+  linted: iug714
+  text: 这个标签页的空间不足以保留全部内容，刷新后会丢失。离开前请先下载补丁。
+wasNotKept:
+  source: ke66j6
+  linted: vjtbhp
+  text: 这个标签页的空间不足，未能保留你的文件或输入的文本，所以显示的是示例。请重新添加。
+forget:
+  source: hzh693
+  linted: qd0b9w
+  text: 移除我的文件
+forgetSure:
+  source: fxvo4x
+  linted: eghe2j
+  text: 这会从当前标签页移除你的文件、补丁和假设，并重新显示示例。
 dropNow:
   source: ws1n3q
   linted: 54i7t0

@@ -1,21 +1,8 @@
 // The reader's files, and what the page lets them choose among them.
 import { DRILL_EXAMPLE, isBaseline } from "@workbook/labs";
+import type { Application } from "../../kinds/drill/drill-store.ts";
 
-type Texts = Readonly<Record<string, string>>;
-
-export interface Application {
-  readonly files: Texts;
-  /** Sentences about what was not read. */
-  readonly skipped: readonly string[];
-  /** The files that were left unread because of the limits. */
-  readonly unread?: readonly string[];
-  /** The chosen values files, in order. */
-  readonly values: readonly string[];
-  /** The name of the charts' release. */
-  readonly release?: string | undefined;
-  /** The one chart or kustomization to try. */
-  readonly scope?: string | undefined;
-}
+type Texts = Application["files"];
 
 /** The name of YAML that was typed or pasted, and so may be in no file. */
 export const PASTED = "pasted.yaml";

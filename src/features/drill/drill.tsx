@@ -2,10 +2,11 @@ import "./drill.lazy.css";
 import { type Assumptions, DEFAULT_ASSUMPTIONS, type DrillInput, type DrillResult } from "@workbook/labs";
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { createReplayer } from "./replayer.ts";
+import type { Application, AppliedPatch } from "../../kinds/drill/drill-store.ts";
 import { type DrillCell, isSameCell } from "../../kinds/drill/protocol.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
 import { askToConfirm } from "../../ui/confirm.ts";
-import { type Application, baselinesIn, EXAMPLE, PASTED } from "./application.ts";
+import { baselinesIn, EXAMPLE } from "./application.ts";
 import { AppliedPatches } from "./applied-patches.tsx";
 import { AssumptionControls } from "./assumption-controls.tsx";
 import { Detail } from "./detail.tsx";
@@ -14,57 +15,31 @@ import { Overview } from "./overview.tsx";
 import { SourceBar } from "./source-bar.tsx";
 import { drillText } from "./text/drill.ts";
 import { useDrills } from "./use-drills.ts";
+import { type OpenDrill, useKeptDrill } from "./use-kept-drill.ts";
 
-/** A patch that the reader has applied, with the input and the failures that it was found for. */
-interface Step {
-  readonly text: string;
-  readonly input: DrillInput;
-  readonly results: readonly DrillResult[];
-}
+const NO_PATCHES: readonly AppliedPatch[] = [];
 
-interface Work {
-  readonly application: Application;
-  readonly assumptions: Assumptions;
-  readonly steps: readonly Step[];
-  readonly chosen: DrillCell | undefined;
-  readonly draft?: string | undefined;
-}
-
-/** Outlasts a visit to a chapter, but not a reload. */
-let kept: Work = { application: EXAMPLE, assumptions: DEFAULT_ASSUMPTIONS, steps: [], chosen: undefined };
-
-/** The drill's page. It keeps the reader's files only in memory, and puts nothing into the address. */
+/** The drill's page. It keeps the reader's work only in this tab, and puts nothing into the address. */
 export function Drill(): ReactNode {
-  const [application, setApplication] = useState(kept.application);
-  const [assumptions, setAssumptions] = useState(kept.assumptions);
-  const [steps, setSteps] = useState(kept.steps);
-  const [chosen, setChosen] = useState(kept.chosen);
-  const [draft, setDraft] = useState(kept.draft);
-  useEffect(() => {
-    kept = { application, assumptions, steps, chosen, draft };
-  }, [application, assumptions, steps, chosen, draft]);
-  useQuestionBeforeUnload(steps.length > 0 || draft !== undefined || PASTED in application.files);
+  const kept = useKeptDrill();
+  return <OpenedDrill key={kept.opening} kept={kept} />;
+}
+
+function OpenedDrill({ kept }: { readonly kept: OpenDrill }): ReactNode {
+  const { work, change } = kept;
+  const { application = EXAMPLE, assumptions = DEFAULT_ASSUMPTIONS, patches = NO_PATCHES, chosen } = work;
   const detail = useRef<HTMLElement>(null);
   const [replayer] = useState(createReplayer);
   useEffect(() => {
     preloadParts(["drill"]);
     return replayer.close;
   }, [replayer]);
-  const input = useMemo((): DrillInput => {
-    const { files, unread = [], values, scope, release } = application;
-    const patches = steps.map(({ text }) => text);
-    return {
-      files,
-      unread,
-      values,
-      baselines: baselinesIn(files),
-      patches,
-      assumptions,
-      ...(scope !== undefined && { paths: [scope] }),
-      ...(release !== undefined && { release }),
-    };
-  }, [application, assumptions, steps]);
-  const patched = steps.flatMap(({ results }) => results);
+  const input = useMemo(() => inputOf(application, patches, assumptions), [application, assumptions, patches]);
+  const inputBefore = useMemo(
+    () => inputOf(application, patches.slice(0, -1), assumptions),
+    [application, assumptions, patches],
+  );
+  const patched = patches.flatMap(({ results }) => results);
   const [drills, cancel] = useDrills(input, patched, chosen);
   const { overview, results, appliedPatch } = drills;
   const opening =
@@ -72,30 +47,30 @@ export function Drill(): ReactNode {
   const cell = chosen ?? opening;
   const workload = overview?.workloads.find(({ id }) => id === cell?.workload);
   const open = async (next: Application): Promise<boolean> => {
-    if (steps.length > 0 && !(await askToConfirm(drillText.discardSure(), drillText.discard()))) return false;
-    setApplication(next);
-    setSteps([]);
-    setChosen(undefined);
-    if (next.files !== application.files) setAssumptions({ ...assumptions, images: [] });
+    if (patches.length > 0 && !(await askToConfirm(drillText.discardSure(), drillText.discard()))) return false;
+    const images = next.files === application.files ? assumptions.images : [];
+    change({
+      application: next,
+      assumptions: { ...assumptions, images },
+      patches: undefined,
+      chosen: undefined,
+      isPartial: undefined,
+    });
     return true;
   };
-  const apply = (text: string, fixed: readonly DrillResult[]): void => {
-    setChosen(cell);
-    setSteps([...steps, { text, input, results: fixed }]);
-  };
+  const apply = (text: string, fixed: readonly DrillResult[]): void =>
+    change({ chosen: cellOf(cell), patches: [...patches, { text, assumptions, results: fixed }] });
   const choose = (next: DrillCell): void => {
-    setChosen(next);
+    change({ chosen: next });
     // Below a long table, or on a phone, nothing would seem to happen.
     const top = detail.current?.getBoundingClientRect().top ?? 0;
     if (top > innerHeight * 0.8) detail.current?.scrollIntoView();
   };
-  const assume = (next: Assumptions): void => {
-    setChosen(cell);
-    setAssumptions(next);
-  };
+  const assume = (next: Assumptions): void => change({ chosen: cellOf(cell), assumptions: next });
+  const earlier = cell && earlierResult(patches, cell, assumptions);
   return (
     <div className="drill">
-      <SourceBar application={application} onOpen={open} draft={draft} onDraft={setDraft} />
+      <SourceBar application={application} onOpen={open} kept={kept} />
       <div className="drill-summary">
         <Overview
           application={application}
@@ -103,16 +78,16 @@ export function Drill(): ReactNode {
           chosen={cell}
           onChoose={choose}
           onCancel={cancel}
-          onRunAgain={() => setSteps([...steps])}
+          onRunAgain={() => change({ patches: [...patches] })}
           onApply={apply}
         >
-          {steps.length === 0 ? null : (
+          {patches.length === 0 ? null : (
             <AppliedPatches
               input={input}
               replayer={replayer}
               text={appliedPatch}
               results={patched}
-              onUndo={() => setSteps(steps.slice(0, -1))}
+              onUndo={() => change({ patches: patches.slice(0, -1) })}
             />
           )}
         </Overview>
@@ -124,7 +99,7 @@ export function Drill(): ReactNode {
           cell={cell}
           workload={workload}
           drills={drills}
-          earlier={earlierResult(steps, cell, assumptions)}
+          earlier={earlier && { ...earlier, input: inputBefore }}
           replayer={replayer}
           onApply={apply}
         />
@@ -134,22 +109,33 @@ export function Drill(): ReactNode {
   );
 }
 
-/** Nothing is stored, so the browser asks before a reload discards the patches or typed YAML. */
-function useQuestionBeforeUnload(hasWork: boolean): void {
-  useEffect(() => {
-    const ask = (event: Event): void => event.preventDefault();
-    if (hasWork) addEventListener("beforeunload", ask);
-    return () => removeEventListener("beforeunload", ask);
-  }, [hasWork]);
+function inputOf(application: Application, patches: readonly AppliedPatch[], assumptions: Assumptions): DrillInput {
+  const { files, unread = [], values, scope, release } = application;
+  return {
+    files,
+    unread,
+    values,
+    baselines: baselinesIn(files),
+    patches: patches.map(({ text }) => text),
+    assumptions,
+    ...(scope !== undefined && { paths: [scope] }),
+    ...(release !== undefined && { release }),
+  };
+}
+
+/** A whole result can stand for its cell, but need not be stored. */
+function cellOf(cell: DrillCell | undefined): DrillCell | undefined {
+  return cell && { workload: cell.workload, id: cell.id };
 }
 
 /** The failure that the latest patch was applied for, unless the assumptions have changed since. */
 function earlierResult(
-  steps: readonly Step[],
+  patches: readonly AppliedPatch[],
   cell: DrillCell,
   assumptions: Assumptions,
-): (Step & { readonly result: DrillResult }) | undefined {
-  const step = steps.at(-1);
-  const result = step?.results.find((candidate) => isSameCell(cell, candidate));
-  return result !== undefined && step?.input.assumptions === assumptions ? { ...step, result } : undefined;
+): { readonly text: string; readonly result: DrillResult } | undefined {
+  const latest = patches.at(-1);
+  if (latest === undefined || JSON.stringify(latest.assumptions) !== JSON.stringify(assumptions)) return undefined;
+  const result = latest.results.find((candidate) => isSameCell(cell, candidate));
+  return result && { text: latest.text, result };
 }

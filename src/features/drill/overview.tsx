@@ -7,11 +7,12 @@ import {
   type DrillResult,
 } from "@workbook/labs";
 import { type ReactNode, useId } from "react";
+import type { Application } from "../../kinds/drill/drill-store.ts";
 import { type DrillCell, isSameCell } from "../../kinds/drill/protocol.ts";
 import { drillText } from "./text/drill.ts";
 import { gap } from "../../text/join.ts";
 import { topNamesOf } from "../../workbench/files/incoming-files.ts";
-import { type Application, EXAMPLE } from "./application.ts";
+import { EXAMPLE } from "./application.ts";
 import { resultText, Sentence } from "./sentence.tsx";
 import { Shortfalls, Warning } from "./shortfalls.tsx";
 import type { Drills } from "./use-drills.ts";
@@ -31,7 +32,7 @@ interface Props {
 export function Overview(props: Props): ReactNode {
   const { application, drills, children } = props;
   const { state, overview, results, problems = [] } = drills;
-  const { workloads = [], contradictions = [] } = overview ?? {};
+  const { workloads = [], contradictions = [], warnings = [] } = overview ?? {};
   const assumed = overview === undefined ? [] : assumedIn(overview);
   const id = useId();
   return (
@@ -47,6 +48,7 @@ export function Overview(props: Props): ReactNode {
         value={overview === undefined ? undefined : results.length}
       />
       <Warning heading={resultText.contradictionsHeading()} notes={contradictions} />
+      <Warning heading={resultText.warningsHeading()} notes={warnings} />
       {assumed.length === 0 ? null : (
         <p>
           <Sentence of={{ id: "assumedToExist", facts: { names: assumed.map((name) => `\`${name}\``).join(", ") } }} />

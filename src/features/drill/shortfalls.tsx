@@ -20,7 +20,7 @@ interface Props {
 
 /** What the table does not show: what was not tried, has no patch, is accepted, or was skipped because it serves only metrics. */
 export function Shortfalls({ overview, results, isDone }: Props): ReactNode {
-  const { contradictions, warnings, untried, skipped, acceptances } = overview;
+  const { contradictions, untried, skipped, acceptances } = overview;
   const accepted = [...contradictions, ...untried, ...results].flatMap((item) => {
     const entry = acceptanceOf(acceptances, item);
     return entry === undefined ? [] : { subject: `${entry.subject} ${entry.drill}`, message: acceptedSentence(entry) };
@@ -36,7 +36,6 @@ export function Shortfalls({ overview, results, isDone }: Props): ReactNode {
   return (
     <>
       <Warning heading={resultText.untriedHeading()} notes={untried} />
-      <Warning heading={resultText.warningsHeading()} notes={warnings} />
       <Warning heading={resultText.unmatchedHeading()} notes={unmatched} />
       <Folded heading={drillText.withoutPatch()} notes={withoutPatch} />
       <Folded heading={resultText.acceptedHeading()} notes={accepted} />

@@ -1,11 +1,14 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
+import type { Application } from "../../kinds/drill/drill-store.ts";
 import { drillText } from "./text/drill.ts";
 import { gap } from "../../text/join.ts";
 import { SizeLimit } from "../../workbench/editor/size-limit.tsx";
 import { ChooseFiles } from "../../workbench/files/choose-files.tsx";
 import { loadSources } from "../../workbench/files/load-sources.ts";
 import { type Source, sourcesIn } from "../../workbench/files/sources.ts";
-import { type Application, chartsIn, PASTED, scopesOf, valuesFilesOf, withFiles } from "./application.ts";
+import { chartsIn, PASTED, scopesOf, valuesFilesOf, withFiles } from "./application.ts";
+import { Keeping } from "./keeping.tsx";
+import type { OpenDrill } from "./use-kept-drill.ts";
 
 interface Props {
   readonly application: Application;
@@ -13,16 +16,12 @@ interface Props {
   readonly onOpen: (application: Application) => Promise<boolean>;
 }
 
-interface SourceProps extends Props {
-  /** What was typed into the editor stays there until the drills have run with it. */
-  readonly draft: string | undefined;
-  readonly onDraft: (text: string | undefined) => void;
-}
-
 /** The ways to bring files in. The whole window takes what is dropped or pasted. */
-export function SourceBar({ application, onOpen, draft, onDraft }: SourceProps): ReactNode {
+export function SourceBar({ application, onOpen, kept }: Props & { readonly kept: OpenDrill }): ReactNode {
   const [notice, setNotice] = useState<{ readonly text: string; readonly isRefusal?: true }>();
-  const [isPasting, setPasting] = useState(false);
+  const { draft, isEditing: isPasting = false } = kept.work;
+  const setPasting = (isEditing: boolean): void => kept.change({ isEditing });
+  const onDraft = (text: string | undefined): void => kept.change({ draft: text });
   const pasteButton = useRef<HTMLButtonElement>(null);
   const read = async (sources: readonly Source[]): Promise<void> => {
     setNotice({ text: drillText.reading() });
@@ -64,6 +63,7 @@ export function SourceBar({ application, onOpen, draft, onDraft }: SourceProps):
       )}
       {isPasting ? <Editor files={application.files} draft={draft} onEdit={onDraft} onClose={closeEditor} /> : null}
       <Choices application={application} onOpen={onOpen} onAdd={receive} />
+      <Keeping {...kept} />
     </section>
   );
 }
