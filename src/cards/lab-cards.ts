@@ -1,4 +1,13 @@
-import { type Answer, bonusChecksOf, type Check, isBelow, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
+import {
+  type Answer,
+  bonusChecksOf,
+  type Check,
+  isBelow,
+  type Lab,
+  type Quiz,
+  type Words,
+  wordsFrom,
+} from "@workbook/labs";
 import { allowedChangesOf, hasSituation, isPrediction, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
 import { type BenchCard, cardNameOf, type LabCard, type LabLinks, type QuizCard } from "../runtime/protocol/card.ts";
 import { exampleFor } from "./lab-example.ts";

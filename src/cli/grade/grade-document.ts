@@ -272,7 +272,10 @@ export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): Grade
     durationMs,
     events,
     checks: report.findings.map((finding) => {
-      const check: GradedCheck = { ...gradedCheck(report, finding), ...(bonusChecks.includes(finding.id) && { isBonus: true }) };
+      const check: GradedCheck = {
+        ...gradedCheck(report, finding),
+        ...(bonusChecks.includes(finding.id) && { isBonus: true }),
+      };
       if (isTooSlow(report) && finding.reason === "limit-reached")
         return {
           ...check,

@@ -1,5 +1,12 @@
 // What the page would reply to a level's answer, for the reports for people.
-import { bonusChecksOf, describeFailure, filledMessage, type Finding, isSolvedBy, withoutEscapes } from "@workbook/labs";
+import {
+  bonusChecksOf,
+  describeFailure,
+  filledMessage,
+  type Finding,
+  isSolvedBy,
+  withoutEscapes,
+} from "@workbook/labs";
 import { withoutButtons } from "../assignment/without-buttons.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { printable } from "../output/printable.ts";

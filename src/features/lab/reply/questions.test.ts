@@ -1,4 +1,15 @@
-import { type Answer, grade, isSolvedBy, labOf, labs, observedAnswers, prepare, starterOf, words, wordsWith } from "@workbook/labs";
+import {
+  type Answer,
+  grade,
+  isSolvedBy,
+  labOf,
+  labs,
+  observedAnswers,
+  prepare,
+  starterOf,
+  words,
+  wordsWith,
+} from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { inlineLab } from "../../../../test/labs/inline-lab.ts";
 import { benchCard } from "../../../cards/lab-cards.ts";
