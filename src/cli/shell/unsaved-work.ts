@@ -26,7 +26,7 @@ export class UnsavedCopy {
   private written: readonly string[] = [];
   private unlock: (() => void) | undefined;
 
-  constructor(directory: string, name = randomUUID().slice(0, 8)) {
+  constructor(directory: string, name: string = randomUUID().slice(0, 8)) {
     this.directory = directory;
     this.name = name;
   }
