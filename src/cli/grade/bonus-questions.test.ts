@@ -67,7 +67,14 @@ test("play's win offers the open question, and explains a wrong answer", async (
   await session.grade(session.level.read() as Work);
   const reply = replyLines(session, terminal, { width: 999, hasColor: false }).join("\n");
   session.close();
-  expect(reply).toMatch(/Solved[^]*Bonus: you have 9 of 10 points.*answers\.yaml.*\n+You /);
+  expect(reply).toMatch(/Solved[^]*Bonus: you have 9 of 10 points.*answers\.yaml.*\n.*not the right answer/);
+});
+
+test("an answer that cannot be read is an error, and not an open question", async () => {
+  const { run, grade } = await repairWith("redirect: sucess\n");
+  expect(await grade("mine")).toMatchObject({ code: 2, labs: [{ passed: false }] });
+  expect((await run("list mine")).out).toContain("0 of 1 solved");
+  expect((await run("next mine")).out).toMatch(/answers.yaml:1.*expected one of/);
 });
 
 test("a right answer does not solve a repair that fails", async () => {

@@ -31,7 +31,7 @@ import {
   type NotGraded,
   withoutAnswer,
 } from "./grade-document.ts";
-import { digestOf, type Location, type SubmittedWork } from "./work.ts";
+import { digestOf, hasUnreadableAnswer, type Location, type SubmittedWork } from "./work.ts";
 import { limitOf, type QuizOutcomes } from "./judge-quizzes.ts";
 import { sampleAnswerText } from "./sample-answer.ts";
 import { isTooSlow, stopText } from "./too-slow.ts";
@@ -58,7 +58,8 @@ export function resultOf(
     }));
     const changed =
       lab.limit === undefined ? {} : { changedFiles: (work.changed ?? []).map((file) => printable(file)) };
-    const own = { checks, learner, attempted: work.isAttempted, blanks: blanksIn(work, graded?.report) };
+    const passed = lab.passed && !hasUnreadableAnswer(work);
+    const own = { checks, passed, learner, attempted: work.isAttempted, blanks: blanksIn(work, graded?.report) };
     const taken = work.isCheckpoint === true ? { isCheckpoint: true } : {};
     return withUngradedFiles({ ...lab, ...changed, ...own, ...taken }, entry.ungradedFiles);
   };
@@ -93,7 +94,7 @@ function whyUnreadable({ unreadableAnswers }: SubmittedWork, { id, passed }: Gra
   if (unreadable === undefined || passed) return {};
   const { file, line, message } = unreadable;
   const observed = printable(reportText.unreadable({ file: formatLocation({ file, line }) }));
-  return { file, line, expected: reportText.anAnswer(), observed, message: printable(message) };
+  return { file, line, expected: reportText.anAnswer(), observed, message: printable(message), isBonus: undefined };
 }
 
 function lookalikesIn(outcomes: QuizOutcomes): readonly string[] {

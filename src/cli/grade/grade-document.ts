@@ -144,7 +144,7 @@ export interface GradedCheck {
   readonly title: string;
   readonly passed: boolean;
   /** Set for a question without which the lab is solved too. */
-  readonly isBonus?: true;
+  readonly isBonus?: true | undefined;
   readonly points: number;
   readonly maxPoints: number;
   readonly message: string;

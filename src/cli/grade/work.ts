@@ -222,3 +222,8 @@ function lineIn(
     ? []
     : [{ file: found.file.slice(directory.path.length + 1), line: index + 1 }];
 }
+
+/** Unlike an open question, it is an error in a file, and so keeps the work from being solved. */
+export function hasUnreadableAnswer({ unreadableAnswers = [] }: SubmittedWork): boolean {
+  return unreadableAnswers.some(({ question }) => question !== undefined);
+}

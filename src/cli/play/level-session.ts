@@ -17,6 +17,7 @@ import { type CommandSummary, isLook as isReadOnly } from "../../runtime/protoco
 import type { EvaluationOutcome, EvaluationRequest } from "../../runtime/protocol/evaluation.ts";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
 import { allWords, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
+import { hasUnreadableAnswer } from "../grade/work.ts";
 import { InvalidInput } from "../invalid.ts";
 import { hasTextPicture } from "../text-picture/text-picture.ts";
 import type { Observation } from "../threads/level/level-cluster.ts";
@@ -231,7 +232,8 @@ export class LevelSession {
   get isSolved(): boolean {
     const { result, error } = this.evaluator.shown;
     if (result?.final === undefined || error !== undefined || this.stoppedByLimit !== undefined) return false;
-    return isSolvedBy(this.card, result.final) && !(this.level.read() instanceof InvalidInput);
+    const work = this.level.read();
+    return isSolvedBy(this.card, result.final) && !(work instanceof InvalidInput) && !hasUnreadableAnswer(work);
   }
 
   /** This state in the form from which the page chooses its reply. */

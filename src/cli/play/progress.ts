@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ENGINE_VERSION } from "@workbook/engine";
 import { removeFile } from "../../disk/files.mjs";
-import { digestOf } from "../grade/work.ts";
+import { digestOf, hasUnreadableAnswer } from "../grade/work.ts";
 import { InvalidInput } from "../invalid.ts";
 import { SimulationStopped, Simulator } from "../threads/simulator.ts";
 import { type Course, type CourseLevel, groupOf, type Work } from "./course.ts";
@@ -28,7 +28,7 @@ const verdictsInMemory = new WeakMap<Work, LevelVerdict>();
 /** The level's status, from its files and the cached verdicts. It never grades. */
 export function statusOf(course: Course, level: CourseLevel): PartStatus {
   const work = level.read();
-  if (work instanceof InvalidInput) return "tried";
+  if (work instanceof InvalidInput || hasUnreadableAnswer(work)) return "tried";
   return work.isAttempted ? (cachedVerdict(course, level, work)?.kind ?? "unknown") : "untouched";
 }
 

@@ -6,7 +6,8 @@ import { chooseReply as choosePageReply } from "../../../features/lab/reply/choo
 import type { LabReply, ReplyContext } from "../../../features/lab/reply/reply.ts";
 import { gap as sentenceSeparator } from "../../../text/join.ts";
 import { messageOf } from "../../../workbench/findings/findings.ts";
-import { formatInvalidInput, InvalidInput, withRelativePath } from "../../invalid.ts";
+import { formatInvalidInput, formatLocation, InvalidInput, withRelativePath } from "../../invalid.ts";
+import { printable } from "../../output/printable.ts";
 import { ANSWERS } from "../../submission/submission-directory.ts";
 import type { Terminal } from "../../terminal.ts";
 import { playText, reportText } from "../../text.ts";
@@ -30,7 +31,11 @@ export function replyLines(session: LevelSession, terminal: Terminal, style: Ter
     if (work instanceof InvalidInput) return [formatInvalidInput(withRelativePath(terminal.workingDirectory, work))];
     if (session.stoppedByLimit !== undefined)
       return [describeStoppedSimulation(session.level.lab.id, session.stoppedByLimit)];
-    return session.isSolved ? describeWin(session) : [...describeAttempt(session), ...work.warnings];
+    if (session.isSolved) return describeWin(session);
+    const unreadable = (work.unreadableAnswers ?? []).map((answer) =>
+      printable(`${formatLocation(answer)}: ${answer.message}`),
+    );
+    return [...describeAttempt(session), ...unreadable, ...work.warnings];
   });
   const lines = paragraphs.flatMap((paragraph) => render(paragraph ?? "", style));
   const isCourseSolved =

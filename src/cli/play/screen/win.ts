@@ -8,8 +8,6 @@ import { loopText } from "../../../features/lab/text/loop.ts";
 import { ruleOf as cutOffLeadIn } from "../../../ui/contents/series-answer.ts";
 import { allWords } from "../../custom-labs/loaded-labs.ts";
 import { levelsNamed, seriesIdOf } from "../../input/series-named.ts";
-import { formatLocation, InvalidInput } from "../../invalid.ts";
-import { printable } from "../../output/printable.ts";
 import { ANSWERS } from "../../submission/submission-directory.ts";
 import { playText } from "../../text.ts";
 import { isInSeries } from "../course.ts";
@@ -35,16 +33,13 @@ export function describeWin(session: LevelSession): readonly (string | undefined
 
 /** Offers the questions that still cost points, and says what is wrong with the first one that has an answer. */
 function describeOpenBonus(session: LevelSession): readonly (string | undefined)[] {
-  const { card, course, level } = session;
+  const { card, course } = session;
   const { findings = [], points = 0, maxPoints = 0 } = session.replyContext().state.result?.final ?? {};
   const open = findings.filter(({ passed }) => !passed);
   if (open.length === 0) return [];
-  const work = level.read();
-  const [unreadable] = work instanceof InvalidInput ? [] : (work.unreadableAnswers ?? []);
   const wrong = course.hidesAnswers ? undefined : open.find(({ reason }) => reason !== "unanswered");
   return [
     playText.openBonus({ count: open.length, points, maxPoints, file: ANSWERS }),
-    unreadable && `${formatLocation(unreadable)}: ${printable(unreadable.message)}`,
     wrong && describeFailure(card.words, wrong, card.phrases),
   ];
 }
