@@ -46,7 +46,7 @@ test("GitLab's job prints what failed, and leaves its report", () => {
   const { grade } = yamlIn(join(home, ".gitlab-ci.yml")) as { readonly grade: { readonly script: readonly string[] } };
   const line = grade.script.join(" && ");
   expect(bash(line)).toMatchObject({ status: 1, stdout: expect.stringContaining("0 of 10 points") });
-  expect(readFileSync(join(home, "report.xml"), "utf8")).toContain('failures="5"');
+  expect(readFileSync(join(home, "report.xml"), "utf8")).toContain('failures="4"');
 });
 
 test("the action grades once, for people, as annotations and as SARIF", () => {
@@ -58,7 +58,7 @@ test("the action grades once, for people, as annotations and as SARIF", () => {
   });
   expect(ended.status).toBe(1);
   expect(ended.stdout).toMatch(
-    /^::stop-commands::(\S+)\n✗ probes[^]*\n::\1::\n(?:::error file=probes.*\n)+::notice .*\n$/,
+    /^::stop-commands::(\S+)\n✗ probes[^]*\n::\1::\n(?:::error file=probes.*\n)+::warning file=probes.*\n::notice .*\n$/,
   );
   expect(existsSync(join(home, "new/results.sarif"))).toBe(true);
   expect(readFileSync(join(home, "outputs"), "utf8")).toBe("points=0\nmax-points=10\npassed=false\n");

@@ -116,6 +116,8 @@ describe("grade", () => {
   test("all reporters tell the same failures", async () => {
     await folder("told", {}, "controllers-tour/relabel-a-pod");
     writeFileSync(join(home, "told/answers.yaml"), "running: 3\ntraffic: yes\nleaves: newest\n");
+    // Two of those answers are wrong, which fails nothing, and without commands both goals fail.
+    writeFileSync(join(home, "told/commands.sh"), "");
     // One after another, so that one thread serves them all: each new thread would load the engine.
     const all = [];
     for (const reporter of ["json", "junit", "sarif", "github", "pretty"])
@@ -125,11 +127,12 @@ describe("grade", () => {
     const failed = (JSON.parse(json ?? "") as { labs: { checks: { passed: boolean }[] }[] }).labs[0]?.checks.filter(
       (check) => !check.passed,
     );
-    expect(failed).toHaveLength(2);
+    expect(failed).toHaveLength(4);
     expect(junit?.match(/<failure /g)).toHaveLength(2);
-    expect((JSON.parse(sarif ?? "") as { runs: { results: unknown[] }[] }).runs[0]?.results).toHaveLength(2);
-    expect(github?.match(/^::error /gm)).toHaveLength(2);
-    expect(pretty?.match(/^ {2}✗/gm)).toHaveLength(2);
+    // These two leave out the goal that fails only because the other one does.
+    expect(sarif?.match(/(?<="level": ")\w+/g)?.toSorted()).toEqual(["error", "note", "note"]);
+    expect(github?.match(/^::(?:error|warning)/gm)).toEqual(["::error", "::warning", "::warning"]);
+    expect(pretty?.match(/(?<=^ {2})[✗○]/gm)?.toSorted()).toEqual(["○", "○", "✗", "✗"]);
   });
 
   test("every submission below a path is graded, or those of one lab", async () => {

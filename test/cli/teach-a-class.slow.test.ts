@@ -132,7 +132,7 @@ test("--seed-per-learner gives each learner schedules that the replay command re
 test("only attempted work is annotated, at the line of the answer", async () => {
   const annotated = async (name: string) =>
     (await typed(`workbook grade class/${name} ${LOCKED} --reporter github`)).out.match(
-      /(?<=^::error )file=.*?line=\d+/gm,
+      /(?<=^::(?:error|warning) )file=.*?line=\d+/gm,
     );
   const line = read(`class/wrong/${LAB}/answers.yaml`).split("\n").indexOf("restarts: not-sure") + 1;
   expect(await annotated("wrong")).toContain(`file=class/wrong/${LAB}/answers.yaml,line=${line}`);

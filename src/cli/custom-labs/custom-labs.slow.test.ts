@@ -74,7 +74,7 @@ test("the guide's files make a lab, which can be assigned and graded", async () 
   await typed("start custom/queue ada --labs queue --solution");
   expect(await typed(GRADE)).toMatchObject({ code: 0 });
   write("ada/answers.yaml", "owner: deployment\n");
-  expect(await typed(GRADE)).toMatchObject({ code: 1, out: expect.stringContaining("you answered The Deployment") });
+  expect(await typed(GRADE)).toMatchObject({ code: 0, out: expect.stringContaining("you answered The Deployment") });
 });
 
 test("steps and failure sentences reach the page, and change neither a lock nor a report", async () => {

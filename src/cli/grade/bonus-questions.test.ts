@@ -33,7 +33,7 @@ describe.each([
 
   test.each([
     ["pretty", /^✓ probes[^]*○ .* 0\/\d.*bonus/, /✗/],
-    ["junit", /failures="0"[^]*<system-out>.*bonus/, /<failure/],
+    ["junit", /failures="0"[^]*name="Prediction.*bonus.*0 of 1 points"/, /<failure/],
     ["sarif", /"level": "note"/, /"level": "error"/],
     ["markdown", /passed.*bonus/, /failed/],
     ["github", /::notice/, /::error/],

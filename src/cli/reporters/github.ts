@@ -11,7 +11,9 @@ export const ERRORS_MAX = 10;
  * runner's toolkit does, and everything is on one line.
  */
 export function github(document: GradeDocument): string {
-  const failures = document.labs.filter((lab) => lab.attempted !== false).map(annotations);
+  const attempted = document.labs.filter((lab) => lab.attempted !== false);
+  const failures = attempted.map((lab) => annotations(lab, "error"));
+  const warnings = attempted.flatMap((lab) => annotations(lab, "warning"));
   const errors = [
     ...document.invalid.map(({ file, line, column, message }) =>
       annotation("error", { file, line: line ?? 1, col: column ?? 1, title: reportText.invalidSubmission() }, message),
@@ -24,6 +26,7 @@ export function github(document: GradeDocument): string {
   const count = errors.length - ERRORS_MAX;
   const lines = [
     ...errors.slice(0, ERRORS_MAX),
+    ...warnings.slice(0, ERRORS_MAX),
     annotation(
       "notice",
       { title: "workbook" },
@@ -33,19 +36,22 @@ export function github(document: GradeDocument): string {
   return `${lines.join("\n")}\n`;
 }
 
-function annotations(lab: GradedLab): readonly string[] {
-  // A question that is still to be answered, or only a bonus, would take the place of a mistake.
-  const mistakes = ownFailures(lab).filter((check) => isFailure(lab, check) && lab.blanks?.includes(check.id) !== true);
+/** A mistake that only costs points is a warning. */
+function annotations(lab: GradedLab, level: "error" | "warning"): readonly string[] {
+  // A question that is still to be answered is no mistake, and would take the place of one.
+  const mistakes = ownFailures(lab)
+    .filter(({ id }) => lab.blanks?.includes(id) !== true)
+    .filter((check) => isFailure(lab, check) === (level === "error"));
   return mistakes.map((check, index) => {
     const text = [
-      ...(index === 0 ? gapLines(lab) : []),
+      ...(index === 0 && level === "error" ? gapLines(lab) : []),
       check.message,
       reportText.expected({ expected: check.expected }),
       reportText.observed({ observed: check.observed }),
       ...(lab.failingSchedule?.check === check.id ? lab.failingSchedule.story : []),
     ].join("\n");
     return annotation(
-      "error",
+      level,
       { file: printable(fileOf(lab, check)), line: check.line ?? 1, title: `${lab.id}: ${check.title}` },
       text,
     );

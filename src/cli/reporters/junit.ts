@@ -49,8 +49,6 @@ function suiteStartTag(name: string, id: number, { startedAt, learners }: GradeD
 
 function suite(lab: GradedLab, id: number, document: GradeDocument): string {
   const failed = lab.checks.filter((check) => isFailure(lab, check)).length;
-  // The schema cannot skip a test, so a check that only costs points passes, and is listed in the output.
-  const costly = lab.checks.filter((check) => !check.passed && !isFailure(lab, check)).map(lostPointsLine);
   const counts = {
     tests: lab.checks.length,
     failures: failed,
@@ -67,7 +65,7 @@ function suite(lab: GradedLab, id: number, document: GradeDocument): string {
     `      <property name="points" value="${lab.points}/${lab.maxPoints}"/>`,
     "    </properties>",
     ...lab.checks.map((check) => testCase(lab, check, document)),
-    ...outputs([...costly, ...lab.warnings, ...(lab.draw?.notices ?? [])], stopped),
+    ...outputs([...lab.warnings, ...(lab.draw?.notices ?? [])], stopped),
     "  </testsuite>",
   ].join("\n");
 }
@@ -96,7 +94,8 @@ function testCase(lab: GradedLab, check: GradedCheck, document: GradeDocument): 
   const seconds = lab.durationMs / 1000 / lab.checks.length;
   const open = caseStart({
     className: classNameOf(lab, document),
-    name: check.title,
+    // The schema cannot skip a test, so a check that only costs points passes under a name that says so.
+    name: check.passed || isFailure(lab, check) ? check.title : lostPointsLine(check),
     file: fileOf(lab, check),
     seconds,
   });
