@@ -127,6 +127,7 @@ export { builtInKinds, resourceKindOf } from "./api/resource-kind.ts";
 export { structMembers } from "./api/go/json.ts";
 export { decodeBase64Text } from "./foundations/formats/encoding/base64.ts";
 export { textOfBytes, utf8 } from "./foundations/formats/encoding/utf8.ts";
+export { editDistance } from "./foundations/formats/edit-distance.ts";
 export { parseTar } from "./foundations/formats/tar.ts";
 export { podStatusCell } from "./api/pod.ts";
 export { podAmounts } from "./api/pod-amounts.ts";

@@ -1,6 +1,6 @@
 // Finds the references that name no supplied object, but nearly do. An absent object is assumed to exist, so a typing
 // error would pass. This reads every object, and so accepts those that have not been validated.
-import { editDistance } from "@workbook/engine/edit-distance";
+import { editDistance } from "@workbook/engine";
 import { idOf, type Manifest, noteOn } from "./manifest.ts";
 import { objectsNamedBy } from "./references.ts";
 import type { DrillNote } from "./report.ts";

@@ -1,6 +1,7 @@
 import { DEFAULT_ASSUMPTIONS } from "@workbook/labs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createProgressStore } from "../../runtime/storage/progress-store.ts";
+import type * as DrillStore from "./drill-store.ts";
 
 const assumptions = { ...DEFAULT_ASSUMPTIONS, startSeconds: 45 };
 const workWith = (text: string) => ({
@@ -23,7 +24,7 @@ function storageOf(lengthMax = Infinity): Pick<Storage, "getItem" | "setItem" | 
 let loadCount = 0;
 
 /** The store of a newly loaded page in the same tab. */
-function loadPage(): Promise<typeof import("./drill-store.ts")> {
+function loadPage(): Promise<typeof DrillStore> {
   const path = `./drill-store.ts?load=${++loadCount}`;
   return import(/* @vite-ignore */ path);
 }
