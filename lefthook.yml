@@ -10,4 +10,4 @@ pre-commit:
 commit-msg:
   jobs:
     - name: subject
-      run: node src/tools/testing/commit-subject.mjs {1}
+      run: node src/tools/testing/commit-subject.ts {1}

@@ -92,7 +92,6 @@ export default defineConfig({
     setupFiles: [
       "./test/setup/property-seed.ts",
       "./test/setup/quick-loading.ts",
-      ...(process.platform === "win32" ? ["./test/setup/windows-files.ts"] : []),
       ...(isInBackground ? ["./test/setup/low-priority.ts"] : []),
     ],
     // Node.js loads the engine and the labs itself. Vite would transform two thousand files for every run, and make each imported name a getter.

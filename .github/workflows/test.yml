@@ -87,5 +87,5 @@ jobs:
         with:
           node-version: 26
       # The command comes first, while the clone has no packages.
-      - run: node src/tools/testing/try-readme.mjs ${{ matrix.shell }} workbook
-      - run: node src/tools/testing/try-readme.mjs ${{ matrix.shell }} "npm start"
+      - run: node src/tools/testing/try-readme.ts ${{ matrix.shell }} workbook
+      - run: node src/tools/testing/try-readme.ts ${{ matrix.shell }} "npm start"

@@ -37,8 +37,8 @@ jobs:
           - node test/templating/run.ts exams
           - npm test -- labs/chapters
           - BASE_URL=/kubernetes/ npm run test:hosting
-          - node src/tools/testing/git-install.mjs --npm 11
-          - WORKBOOK_SITE=none node src/tools/testing/git-install.mjs --npm 12 --global
+          - node test/cli/git-install.ts --npm 11
+          - WORKBOOK_SITE=none node test/cli/git-install.ts --npm 12 --global
           - node test/labs/grade-bundled.ts
           - node --max-old-space-size=512 test/fuzz/try-extremes.ts 1
           - sudo apt-get update && sudo apt-get install -y fonts-wqy-microhei && npm run pictures

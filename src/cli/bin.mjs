@@ -2,12 +2,10 @@
 // Starts the command line: from dist/ in the installed package, and from the sources in a checkout.
 import { existsSync } from "node:fs";
 import module from "node:module";
-import { requireNode } from "../platform/require-node.mjs";
+import { isClone } from "../platform/require-node.mjs";
 
 const PACKAGED = new URL("../../dist/modules/main.cjs", import.meta.url);
-const isClone = existsSync(new URL("bundle.mjs", import.meta.url));
 
-requireNode({ needsTypeScript: isClone });
 try {
   module.enableCompileCache();
   if (isClone) await startFromSources();
@@ -23,7 +21,7 @@ try {
 
 /** kubectl is run often, so it has a small bundle of its own. */
 async function startFromSources() {
-  const { bundled } = await import("./bundle.mjs");
+  const { bundled } = await import("./bundle.ts");
   if (process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone) return;
   const { finished } = await import(await bundled("workbook"));
   await finished;

@@ -49,11 +49,12 @@ test.each([
 
 test("a clone without its packages installs those of the command, and keeps npm's lines out of the output", () => {
   for (const name of [
+    "src/package.json",
     "src/cli",
     "src/disk",
     "src/platform",
     "src/tools/install",
-    "src/tools/run.mjs",
+    "src/tools/run.ts",
     "package-lock.json",
   ])
     cpSync(join(import.meta.dirname, "../..", name), join(home, "clone", name), { recursive: true });

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, utimesSync, wr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { isCurrent, removeOld } from "./bundle.mjs";
+import { isCurrent, removeOld } from "./bundle.ts";
 
 test("old files are removed, even if a listed file has gone in the meantime", () => {
   const directory = mkdtempSync(join(tmpdir(), "workbook-bundle-"));

@@ -1,4 +1,4 @@
-import { languageNamed, thisHost, userLanguage } from "../platform/platform.mjs";
+import { languageNamed, thisHost, userLanguage } from "../platform/platform.ts";
 import { languages } from "../translations/languages.ts";
 import { InvalidInput } from "./invalid.ts";
 import { setTranslation } from "./language.ts";

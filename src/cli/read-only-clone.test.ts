@@ -1,6 +1,6 @@
 // A clone that has never run, and that belongs to another user.
 import { expect, test, vi } from "vitest";
-import { bundled } from "./bundle.mjs";
+import { bundled } from "./bundle.ts";
 
 vi.mock(import("node:fs"), async (original) => {
   const fs = await original();

@@ -1,7 +1,7 @@
 // Where the bundled command keeps what makes its next run faster. Nothing there is needed, so it may be deleted at any time.
 import Module, { createRequire } from "node:module";
 import { join } from "node:path";
-import { writeAtomically } from "../disk/files.mjs";
+import { writeAtomically } from "../disk/files.ts";
 
 export interface RunCache {
   readonly directory: string;

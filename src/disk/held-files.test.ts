@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { directoryWith } from "../../test/drill/directory.ts";
-import { writeAtomically } from "./files.mjs";
+import { writeAtomically } from "./files.ts";
 
 vi.mock(import("node:fs"), async (original) => {
   const fs = await original();

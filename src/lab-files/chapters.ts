@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { type CompiledChapter, parseChapter } from "@workbook/labs/format";
-import { isUnwritable, writeAtomically } from "../disk/files.mjs";
+import { isUnwritable, writeAtomically } from "../disk/files.ts";
 import { interviewTextsIn } from "./interview.ts";
 
 export const ROOT: string = join(import.meta.dirname, "../..");

@@ -8,7 +8,7 @@ import {
   quoteWord,
   userLanguage,
   variableLines,
-} from "./platform.mjs";
+} from "./platform.ts";
 
 const { raw } = String;
 const NOTEPAD = raw`C:\Windows\notepad.exe`;

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { precompress } from "../tools/site/precompress.mjs";
-import { serveStaticSite } from "./static-site.mjs";
+import { precompress } from "../tools/site/precompress.ts";
+import { serveStaticSite } from "./static-site.ts";
 
 const MAIN = "main.0123abcd.js";
 const RARE = "engine-yq.0123abcd.js";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { dump } from "js-yaml";
-import { writeAtomically } from "../disk/files.mjs";
+import { writeAtomically } from "../disk/files.ts";
 import { readYaml } from "./data.ts";
 
 export interface Entry {

@@ -26,7 +26,7 @@ function buildCommit(commit: string): string {
     execFileSync("git", ["archive", "--output", join(directory, "source.tar"), commit], { cwd: top });
     execFileSync("tar", ["-xf", "source.tar"], { cwd: directory });
     const env = { ...process.env, SITE_LANGUAGES: "en" };
-    execFileSync(process.execPath, ["src/tools/site/build.mjs"], { cwd: directory, env, stdio: "inherit" });
+    execFileSync("npm", ["run", "build"], { cwd: directory, env, stdio: "inherit" });
   }
   return join(directory, "build");
 }

@@ -8,8 +8,8 @@ import { chromium, type Page } from "@playwright/test";
 import { drawIncident, drawPaper } from "@workbook/labs";
 import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
-import { serveStaticSite } from "../../src/server/static-site.mjs";
-import { findChromium } from "../../src/tools/install/chromium.mjs";
+import { serveStaticSite } from "../../src/server/static-site.ts";
+import { findChromium } from "../../src/tools/install/chromium.ts";
 import { top } from "../structure/tree.ts";
 import { median, runsOr } from "./measure.ts";
 

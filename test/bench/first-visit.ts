@@ -7,8 +7,8 @@
  * handle, or else Enter on its first button, and is made as soon as the level has shown the grade of its opening.
  */
 import { chromium } from "@playwright/test";
-import { serveStaticSite } from "../../src/server/static-site.mjs";
-import { findChromium } from "../../src/tools/install/chromium.mjs";
+import { serveStaticSite } from "../../src/server/static-site.ts";
+import { findChromium } from "../../src/tools/install/chromium.ts";
 import { listBuilds, readLevels } from "./builds.ts";
 import { median, runsOr } from "./measure.ts";
 import { type Link, linkTo } from "./slow-link.ts";

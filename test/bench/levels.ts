@@ -9,8 +9,8 @@
  */
 import { chromium, type Locator, type Page } from "@playwright/test";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";
-import { serveStaticSite } from "../../src/server/static-site.mjs";
-import { findChromium } from "../../src/tools/install/chromium.mjs";
+import { serveStaticSite } from "../../src/server/static-site.ts";
+import { findChromium } from "../../src/tools/install/chromium.ts";
 import { listBuilds, readLevels } from "./builds.ts";
 import { median } from "./measure.ts";
 

@@ -6,8 +6,8 @@ import { execFile } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { findChromium } from "../../src/tools/install/chromium.mjs";
-import { serveStaticSite } from "../../src/server/static-site.mjs";
+import { findChromium } from "../../src/tools/install/chromium.ts";
+import { serveStaticSite } from "../../src/server/static-site.ts";
 import { top } from "../structure/tree.ts";
 import { median } from "./measure.ts";
 

@@ -1,7 +1,7 @@
 // The commands that the manual and the action give to users, so that tests run exactly those.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { load } from "js-yaml";
+import { parse } from "yaml";
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -17,7 +17,7 @@ export function gradingStep(
   given: Variables,
   actionPath: string = ROOT,
 ): { readonly script: string; readonly env: Variables } {
-  const { inputs, runs } = load(readFileSync(join(ROOT, "action.yml"), "utf8")) as Action;
+  const { inputs, runs } = parse(readFileSync(join(ROOT, "action.yml"), "utf8")) as Action;
   const { env = {}, run = "" } = runs.steps.at(-1) ?? {};
   const values = Object.entries(env).map(([name, text]) => {
     const input = /inputs\.([\w-]+)/.exec(text)?.[1] ?? "";

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { serveStaticSite } from "../../src/server/static-site.mjs";
+import { serveStaticSite } from "../../src/server/static-site.ts";
 import { expect, test, type } from "./support/page.ts";
 
 const BASE = process.env["BASE_URL"] ?? "/";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { defineConfig } from "@playwright/test";
-import { findChromium } from "../../src/tools/install/chromium.mjs";
+import { findChromium } from "../../src/tools/install/chromium.ts";
 
 const baseURL = process.env["E2E_URL"] ?? "http://localhost:4173";
 const skipped = process.env["WALK"] === undefined ? [/@walk/] : [];

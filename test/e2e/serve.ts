@@ -1,6 +1,6 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { serveSite } from "../../src/tools/site/serve-site.mjs";
+import { serveSite } from "../../src/tools/site/serve-site.ts";
 
 /** Serves the built site on a free port for as long as the tests run. */
 export default async function serve(): Promise<void> {

@@ -24,7 +24,7 @@ function makeClone(directory: string, stop: AbortSignal) {
     writeFileSync(join(directory, "partial"), text);
     renameSync(join(directory, "partial"), join(directory, path));
   };
-  for (const path of ["src/disk", "src/platform", "src/tools", "src/server"])
+  for (const path of ["src/package.json", "src/disk", "src/platform", "src/tools", "src/server"])
     cpSync(join(top, path), join(directory, path), { recursive: true });
   write("i18n/zh-Hans/code.json", "{}");
   write("src/tools/site/build-site.ts", BUILD);
@@ -34,7 +34,7 @@ function makeClone(directory: string, stop: AbortSignal) {
     perform(`process.send(${JSON.stringify({ kind: "bundled", directory, page })})`);
   const start = async () => {
     const env = { PORT: String(await freePort()) };
-    const child = spawn(process.execPath, ["src/tools/site/start.mjs"], { cwd: directory, env });
+    const child = spawn(process.execPath, ["src/tools/site/start.ts"], { cwd: directory, env });
     stop.addEventListener("abort", () => child.kill());
     let output = "";
     child.stdout.on("data", (data) => (output += data));

@@ -7,7 +7,7 @@ import { truthOf } from "../../labs/grading/truth.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { Mistake } from "../../labs/format/mistake.ts";
 import { createSharedStarter } from "../../labs/verify/shared-work.ts";
-import { PlainError } from "../../src/tools/run.mjs";
+import { PlainError } from "../../src/tools/run.ts";
 import { type Begin, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { Photograph } from "./photograph-page.tsx";

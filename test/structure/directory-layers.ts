@@ -46,7 +46,7 @@ const ON_DISK = [
   "src/lab-files",
   "src/cards",
   "src/server",
-  "src/tools/run.mjs",
+  "src/tools/run.ts",
   "src/tools/install",
 ];
 
@@ -106,8 +106,8 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "src/theme": [...SHARED, ...FEATURES],
   "src/cards": [...FORMATS, "src/ui"],
   "src/server": [],
-  "src/tools/run.mjs": ["src/platform"],
-  "src/tools/install": ["src/disk", "src/tools/run.mjs"],
+  "src/tools/run.ts": [],
+  "src/tools/install": ["src/disk", "src/platform", "src/tools/run.ts"],
   // The rule `stayOffThePage` narrows this row down to single files.
   "src/cli": [...SHARED, ...ON_DISK, "src/features/project", "src/features/quiz", ...LAB_WITHOUT_REACT],
   "src/tools": [...SHARED, ...FEATURES, ...ON_DISK, "src/cli"],

@@ -275,12 +275,6 @@ export const stayPure: Rule = (files) =>
     .filter(({ path }) => /^(engine|labs)\//.test(path))
     .flatMap((file) => violations(file, impure));
 
-/** Tests may use these functions, because test/setup/windows-files.ts replaces them. */
-export const stayPortable: Rule = (files) =>
-  sources(files)
-    .filter(({ path }) => path.startsWith("src/"))
-    .flatMap((file) => violations(file, [[/\b(?:cp|rm)Sync\b/, "fails on Windows: use src/disk/files.mjs"]]));
-
 /** NodeInfo, PodInfo and RequestInfo are upstream words (scheduler framework, apiserver request). */
 const bannedPatterns: readonly (readonly [RegExp, string])[] = [
   [/:\s*any\b|\bas any\b|<any>/, "any: use unknown and parse"],

@@ -216,12 +216,6 @@ const cases: readonly Case[] = [
     complaint: "src/a.test.ts: a deterministic test needs no time limit",
   },
   {
-    says: "copying and removing work on Windows",
-    rule: rules.stayPortable,
-    bad: [file("src/a.ts", "rmSync(path);")],
-    complaint: "src/a.ts:1: rmSync (fails on Windows: use src/disk/files.mjs)",
-  },
-  {
     says: "no test is skipped",
     rule: rules.banned,
     bad: [file("engine/api/a.test.ts", "test.skip(() => {});")],
@@ -325,7 +319,9 @@ const entries = [
   "vitest.config.mts",
   "action.yml",
   "tsconfig.json",
+  "tsconfig.page.json",
   "tsconfig.src.json",
+  "tsconfig.entries.json",
   "tsconfig.test.json",
   "README.md",
   "README.zh-Hans.md",

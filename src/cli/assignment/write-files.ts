@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { lstatSync, mkdirSync, readFileSync } from "node:fs";
+import { lstatSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { utf8 } from "@workbook/engine";
-import { DRAFT_PREFIX, removePath, renamePath } from "../../disk/files.mjs";
+import { DRAFT_PREFIX, renamePath } from "../../disk/files.ts";
 import { InvalidInput } from "../invalid.ts";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { cliText } from "../text.ts";
@@ -24,7 +24,7 @@ export function writeNewFiles(path: string, files: Files): void {
       writeWhole(file, Uint8Array.from(utf8(text)), { mode: name.endsWith(".sh") ? 0o755 : 0o644 });
     }
   } catch (error) {
-    for (const made of created) removePath(made);
+    for (const made of created) rmSync(made, { recursive: true, force: true });
     throw error;
   }
 }
@@ -49,12 +49,12 @@ export function replacePaths({ directory, paths, files }: Replacement, writeRest
       const [source, target] = [join(draft, name), join(directory, name)];
       withWriteError(target, () => {
         mkdirSync(dirname(target), { recursive: true });
-        removePath(target);
+        rmSync(target, { recursive: true, force: true });
         if (exists(source)) renamePath(source, target);
       });
     }
   } finally {
-    removePath(draft);
+    rmSync(draft, { recursive: true, force: true });
   }
 }
 

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { isatty } from "node:tty";
 import { systemErrorMessage } from "../output/system-error.ts";
-import { programLaunch, thisHost } from "../../platform/platform.mjs";
+import { programLaunch, thisHost } from "../../platform/platform.ts";
 import type { Terminal } from "../terminal.ts";
 import type { Target } from "./target.ts";
 

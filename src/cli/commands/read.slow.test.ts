@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { CUSTOM_LABS_FILE } from "../../runtime/protocol/custom-labs.ts";
-import { serveStaticSite } from "../../server/static-site.mjs";
+import { serveStaticSite } from "../../server/static-site.ts";
 import { ROOT } from "../root.ts";
 
 vi.mock(import("../root.ts"), async (original) => {
@@ -18,7 +18,7 @@ vi.mock(import("../root.ts"), async (original) => {
 });
 
 // The default port may belong to another program.
-vi.mock(import("../../server/static-site.mjs"), async (original) => {
+vi.mock(import("../../server/static-site.ts"), async (original) => {
   const real = await original();
   const serveOnFreePort: typeof serveStaticSite = async (options) => {
     const site = await real.serveStaticSite({ ...options, port: 0 });

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { get } from "node:http";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import type { serveStaticSite } from "../../server/static-site.mjs";
+import type { serveStaticSite } from "../../server/static-site.ts";
 import { ROOT } from "../root.ts";
 import { read } from "./read.ts";
 
@@ -10,7 +10,7 @@ vi.mock(import("../root.ts"), async () => {
   return { ROOT: createDirectory({ "build/index.html": "book" }) };
 });
 
-vi.mock(import("../../server/static-site.mjs"), async (original) => {
+vi.mock(import("../../server/static-site.ts"), async (original) => {
   const real = await original();
   const serveDuringTest: typeof serveStaticSite = async (options) => {
     const site = await real.serveStaticSite(options);

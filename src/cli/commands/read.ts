@@ -3,7 +3,7 @@ import { isIP } from "node:net";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { CUSTOM_LABS_FILE } from "../../runtime/protocol/custom-labs.ts";
-import { type Interceptor, serveStaticSite } from "../../server/static-site.mjs";
+import { type Interceptor, serveStaticSite } from "../../server/static-site.ts";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
 import { ROOT } from "../root.ts";

@@ -2,7 +2,7 @@ import type { AddressInfo, Server } from "node:net";
 import { parseArgs } from "node:util";
 import { advance, boot, cluster, freeCluster, request, type Topology, type World } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
-import { thisHost, variableLines } from "../../platform/platform.mjs";
+import { thisHost, variableLines } from "../../platform/platform.ts";
 import { printable } from "../output/printable.ts";
 import { credentialsFor } from "../serve/credentials.ts";
 import { createListener } from "../serve/listener.ts";

@@ -1,5 +1,5 @@
 // `--export-patch DIR` owns its directory: it replaces an earlier export, and nothing else.
-import { existsSync, lstatSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import {
   type DrillInput,
@@ -9,7 +9,6 @@ import {
   exportPatch,
   isExportedFile,
 } from "@workbook/labs";
-import { removeFile } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
 import { printable } from "../output/printable.ts";
@@ -54,6 +53,6 @@ export function writeExport(
   const files = Object.entries(exportedFiles(exported, found, drillTextIn(translation())));
   const written = new Map(files.map(([path, text]) => [absolute(join(directory, path)), text]));
   for (const [file, text] of written) writeWhole(file, withChecksum(text));
-  for (const file of earlier) if (!written.has(file)) removeFile(file);
+  for (const file of earlier) if (!written.has(file)) rmSync(file, { force: true });
   for (const step of exported.steps) terminal.error(`workbook: ${printable(sayDrill(step))}\n`);
 }

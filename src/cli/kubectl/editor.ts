@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import type { CommandAnswer } from "@workbook/engine";
-import { removePath, writeAtomically } from "../../disk/files.mjs";
-import { defaultEditor, editorLaunch, thisHost } from "../../platform/platform.mjs";
+import { writeAtomically } from "../../disk/files.ts";
+import { defaultEditor, editorLaunch, thisHost } from "../../platform/platform.ts";
 import type { Terminal } from "../terminal.ts";
 
 export const EDITOR: string = defaultEditor(thisHost());
@@ -20,7 +20,7 @@ export function edit(path: string, text: string, { environment }: Terminal): Com
     if (result.error !== undefined) return { kind: "unreachable", message: `unable to launch the editor "${editor}"` };
     return result.status === 0 ? { kind: "file", text: readFileSync(file, "utf8") } : { kind: "missing" };
   } finally {
-    removePath(directory);
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 

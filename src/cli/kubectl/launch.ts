@@ -1,8 +1,9 @@
+import { rmSync } from "node:fs";
 import { spawnSync } from "node:child_process";
 import { dirname } from "node:path";
 import type { CommandAnswer, CommandAsk } from "@workbook/engine";
-import { removePath, writeAtomically } from "../../disk/files.mjs";
-import { programLaunch, thisHost } from "../../platform/platform.mjs";
+import { writeAtomically } from "../../disk/files.ts";
+import { programLaunch, thisHost } from "../../platform/platform.ts";
 import type { Terminal } from "../terminal.ts";
 
 /** Writes temporary files, runs a program, and removes the files' directories. */
@@ -19,6 +20,6 @@ export function launch(
     if (result.error !== undefined) return { kind: "missing" };
     return { kind: "ended", stdout: result.stdout, stderr: result.stderr, exitCode: result.status ?? 1 };
   } finally {
-    for (const directory of directories) removePath(directory);
+    for (const directory of directories) rmSync(directory, { recursive: true, force: true });
   }
 }

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { CommandAnswer, CommandAsk } from "@workbook/engine";
-import { writeAtomically } from "../../disk/files.mjs";
+import { writeAtomically } from "../../disk/files.ts";
 import { edit } from "./editor.ts";
 import { launch } from "./launch.ts";
 import { manualAt } from "./manuals.ts";

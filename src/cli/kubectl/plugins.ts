@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants, readdirSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
-import { findOnWindows, programLaunch, thisHost } from "../../platform/platform.mjs";
+import { findOnWindows, programLaunch, thisHost } from "../../platform/platform.ts";
 import type { Terminal } from "../terminal.ts";
 
 /** Returns the built-in command that the arguments name, or "". */

@@ -12,7 +12,7 @@ import {
   statSync,
 } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { isDescriptor } from "../../disk/files.mjs";
+import { isDescriptor } from "../../disk/files.ts";
 import { InvalidInput } from "../invalid.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";

@@ -1,4 +1,4 @@
-import { quoteWord, thisHost } from "../../platform/platform.mjs";
+import { quoteWord, thisHost } from "../../platform/platform.ts";
 
 /**
  * Makes untrusted text safe to print on one line of a terminal or a CI log. C0 and C1 controls, DEL, and bidirectional

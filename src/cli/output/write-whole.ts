@@ -1,4 +1,4 @@
-import { writeAtomically, type WriteOptions } from "../../disk/files.mjs";
+import { writeAtomically, type WriteOptions } from "../../disk/files.ts";
 import { InvalidInput } from "../invalid.ts";
 import { cliText } from "../text.ts";
 import { systemErrorMessage } from "./system-error.ts";

@@ -1,9 +1,8 @@
 // The hidden directory of a course or an answer, in which the command keeps cached verdicts, unsaved work, checksums, and copies
 // of the files that it has replaced. A grade skips hidden directories, and a `.gitignore` keeps this one out of Git.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { utf8 } from "@workbook/engine";
-import { removeFile } from "../../disk/files.mjs";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
 
 export const HIDDEN_DIRECTORY = ".workbook";
@@ -42,7 +41,7 @@ export function replaceFilesIn(
     for (const { name, file } of overwritten)
       writeHiddenFile(backups.root, `${backups.name}/${number}/${name}`, readFileSync(file));
     for (const { file, bytes } of changed) {
-      if (bytes === null) removeFile(file);
+      if (bytes === null) rmSync(file, { force: true });
       else writeWhole(file, bytes);
     }
     return overwritten.length === 0 ? undefined : pathOf(number);

@@ -3,10 +3,9 @@
 //
 // Grading happens in a child process. A command therefore first awaits one of the `grade…` functions, and then reads
 // the results with `statusOf`. `Work` is a learner's answer, as it was read from disk.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { ENGINE_VERSION } from "@workbook/engine";
-import { removeFile } from "../../disk/files.mjs";
 import { digestOf, hasUnreadableAnswer } from "../grade/work.ts";
 import { InvalidInput } from "../invalid.ts";
 import { SimulationStopped, Simulator } from "../threads/simulator.ts";
@@ -120,7 +119,7 @@ function belongsOnDisk(course: Course, verdict: LevelVerdict): boolean {
 export function forgetStoppedVerdict(course: Course, level: CourseLevel, work: Work): void {
   verdictsInMemory.delete(work);
   try {
-    removeFile(join(course.root, HIDDEN_DIRECTORY, cacheFileOf(course, level, work, "stopped")));
+    rmSync(join(course.root, HIDDEN_DIRECTORY, cacheFileOf(course, level, work, "stopped")), { force: true });
   } catch {
     // In a read-only directory, the verdict stands.
   }

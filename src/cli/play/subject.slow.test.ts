@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chapterOf, isProduced, type Item, type Quiz, referenceAnswerOf, runOf } from "@workbook/labs";
-import { load } from "js-yaml";
+import { parse } from "yaml";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { gradingStep } from "../../../test/book/published-steps.ts";
 import { bash, enter, hasTerminals, launch, openTerminal, PROGRAM, PROMPT } from "../../../test/cli/pseudo-terminal.ts";
@@ -27,7 +27,7 @@ function answerTo(quiz: Quiz, item: Item): string {
 /** The exit code of the README's workflow. */
 function runWorkflow(home: string): number | null {
   const workflow = /```yaml\n([^`]*)/.exec(readFileSync(join(ROOT, "README.md"), "utf8"))![1]!;
-  const { jobs } = load(workflow) as { jobs: { grade: { steps: { with: Record<string, string> }[] } } };
+  const { jobs } = parse(workflow) as { jobs: { grade: { steps: { with: Record<string, string> }[] } } };
   const { script, env } = gradingStep(jobs.grade.steps.at(-1)!.with);
   return bash(script, home, env).status;
 }

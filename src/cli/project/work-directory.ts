@@ -1,8 +1,8 @@
 // Changes a learner's directory for a project. Nothing that the learner wrote is ever overwritten or deleted.
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { answerAmong, type FileTexts, SAVED } from "@workbook/labs";
-import { copyPath, renamePath } from "../../disk/files.mjs";
+import { renamePath } from "../../disk/files.ts";
 import { directoryOfSet, filesOfSet, type SavedSet, savedSetsIn, setFor } from "../../kinds/project/saved-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
@@ -86,7 +86,7 @@ export function addSet(path: string, offered: SavedSet): string {
 
 /** Copies a saved set whole, after `setAside` has made room for it. */
 export function copyBack({ path }: WorkDirectory, set: SavedSet): void {
-  withWriteError(path, () => copyPath(join(path, directoryOfSet(set)), path, { existing: "keep" }));
+  withWriteError(path, () => cpSync(join(path, directoryOfSet(set)), path, { recursive: true, force: false }));
 }
 
 /** Writes the stage's task and provided files, and those of `files` that do not exist. Returns the notices for the learner. */

@@ -1,7 +1,6 @@
-import { closeSync, lstatSync, mkdirSync, mkdtempSync, openSync, readFileSync, statSync } from "node:fs";
+import { closeSync, lstatSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { removeFile, removePath } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { shellWord } from "../output/printable.ts";
 import { withWriteError, writeWhole } from "../output/write-whole.ts";
@@ -35,7 +34,7 @@ export function openKubeconfig(name: string | undefined, terminal: Terminal): Ku
       return path;
     },
     close: () => {
-      if (directory !== undefined) removePath(directory);
+      if (directory !== undefined) rmSync(directory, { recursive: true, force: true });
     },
   };
 }
@@ -52,7 +51,7 @@ function update(path: string, server: string): UpdatedKubeconfig {
     writeWhole(path, next.text, { mode: 0o600 });
     return next;
   } finally {
-    removeFile(lock);
+    rmSync(lock, { force: true });
   }
 }
 

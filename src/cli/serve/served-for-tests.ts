@@ -1,9 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { removePath } from "../../disk/files.mjs";
 
 /** A `workbook serve` child process. */
 export interface TestServerProcess {
@@ -22,7 +21,7 @@ export async function startTestServer(port: number, ...flags: readonly string[])
     const { exitCode } = server;
     server.kill("SIGINT");
     if (exitCode === null) await once(server, "exit");
-    removePath(directory);
+    rmSync(directory, { recursive: true, force: true });
   };
   return { port, kubeconfig, stop };
 }

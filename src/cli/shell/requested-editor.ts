@@ -1,5 +1,5 @@
 import { exec, type World } from "@workbook/engine";
-import { defaultEditor, thisHost } from "../../platform/platform.mjs";
+import { defaultEditor, thisHost } from "../../platform/platform.ts";
 
 const EDITOR_IN_LINE = /(?:^|[\s;&|='"]|\/bin\/)(vim?|nano)['"]?[\s;]/;
 

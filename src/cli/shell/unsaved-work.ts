@@ -1,9 +1,9 @@
 // Until a terminal's draft is saved or discarded, a copy of its files is in the hidden directory of the answer. A closed
 // terminal or a killed process therefore loses nothing, and still changes no answer. The next session offers that copy.
 import { randomUUID } from "node:crypto";
-import { existsSync, lstatSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { DRAFT_PREFIX, removePath } from "../../disk/files.mjs";
+import { DRAFT_PREFIX } from "../../disk/files.ts";
 import { isLocked, tryLock } from "../../disk/process-lock.ts";
 import { shownPath } from "../invalid.ts";
 import { printable, shellWord } from "../output/printable.ts";
@@ -42,7 +42,8 @@ export class UnsavedCopy {
       this.unlock = tryLock(join(this.path, LOCK));
     }
     for (const [name, text] of files) writeHiddenFile(this.directory, join(UNSAVED, this.name, name), text ?? "");
-    for (const name of this.written) if (!files.has(name)) removePath(join(this.path, name));
+    for (const name of this.written)
+      if (!files.has(name)) rmSync(join(this.path, name), { recursive: true, force: true });
     this.written = [...files.keys()];
   }
 
@@ -70,10 +71,10 @@ export class UnsavedCopy {
   remove(): void {
     this.abandon();
     if (!existsSync(this.path)) return;
-    removePath(this.path);
+    rmSync(this.path, { recursive: true, force: true });
     const all = dirname(this.path);
-    if (readdirSync(all).length === 0) removePath(all);
-    if (readdirSync(dirname(all)).join() === ".gitignore") removePath(dirname(all));
+    if (readdirSync(all).length === 0) rmSync(all, { recursive: true, force: true });
+    if (readdirSync(dirname(all)).join() === ".gitignore") rmSync(dirname(all), { recursive: true, force: true });
   }
 }
 

@@ -4,14 +4,13 @@
 //   npm run previews -- link-previews   the link previews of the home page and the subjects, which are committed too
 //   npm run previews -- --links         those of the explorables, which go only into build/
 import { chromium } from "@playwright/test";
-import { existsSync, readdirSync } from "node:fs";
+import { cpSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { copyPath } from "../../disk/files.mjs";
 import type { ExplorableCard } from "../../runtime/protocol/explorable.ts";
 import { SUBJECTS, type SubjectId } from "../../ui/contents/subjects.ts";
-import { ensureChromium } from "../install/chromium.mjs";
-import { serveStaticSite } from "../../server/static-site.mjs";
+import { ensureChromium } from "../install/chromium.ts";
+import { serveStaticSite } from "../../server/static-site.ts";
 import { readSelection } from "../site-data/gallery.ts";
 import { captureLoop, captureStill, type CapturedFrame, openFigure, SCHEMES, writeWebp } from "./capture-figure.ts";
 import { captureLevel } from "./capture-level.ts";
@@ -55,7 +54,7 @@ if (values.links === true) {
     await storeLinkPreviews(browser, { directory: BUILD, url: site.url });
     console.log("Wrote the link previews of the home page and the subjects.");
   }
-  copyPath(PREVIEWS, join(BUILD, "img/previews"));
+  cpSync(PREVIEWS, join(BUILD, "img/previews"), { recursive: true });
 }
 await browser.close();
 site.close();

@@ -3,8 +3,8 @@
 import { chromium } from "@playwright/test";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { ensureChromium } from "../install/chromium.mjs";
-import { serveStaticSite } from "../../server/static-site.mjs";
+import { ensureChromium } from "../install/chromium.ts";
+import { serveStaticSite } from "../../server/static-site.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const LEVEL = "termination/save-the-requests";

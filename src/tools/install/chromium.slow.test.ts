@@ -11,7 +11,7 @@ const INSTALLER = "node_modules/@playwright/test/cli.js";
 let home = "";
 beforeEach(() => {
   home = realpathSync(mkdtempSync(join(tmpdir(), "workbook-chromium-")));
-  for (const path of ["disk", "platform", "tools/run.mjs", "tools/install"])
+  for (const path of ["package.json", "disk", "platform", "tools/run.ts", "tools/install"])
     cpSync(join(import.meta.dirname, "../..", path), join(home, "src", path), { recursive: true });
 });
 afterEach(() => rmSync(home, { recursive: true }));
@@ -24,7 +24,7 @@ function write(name: string, text: string): void {
 function outputOn(platform: string): string {
   const script = `await import("node:child_process");
     Object.defineProperties(process, { platform: { value: "${platform}" }, getuid: { value: () => 1000 } });
-    console.log(await (await import("./src/tools/install/chromium.mjs")).ensureChromium());`;
+    console.log(await (await import("./src/tools/install/chromium.ts")).ensureChromium());`;
   const env = {
     HOME: home,
     PATH: join(home, "bin"),

@@ -9,7 +9,7 @@ let home = "";
 
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), "workbook 安装-"));
-  for (const path of ["disk", "platform", "tools/run.mjs", "tools/install"])
+  for (const path of ["package.json", "disk", "platform", "tools/run.ts", "tools/install"])
     cpSync(join(import.meta.dirname, "../..", path), join(home, "src", path), { recursive: true });
   write("package-lock.json", JSON.stringify({ packages: { "node_modules/any": {} } }));
   writeProgram("bin/npm", 'echo "npm $1 ran"');
@@ -27,7 +27,7 @@ function writeProgram(name: string, script: string): void {
 
 /** The installation looks for npm beside its Node.js, so the real npm must not be there. */
 const MOVE_NODE = 'process.execPath = process.cwd() + "/bin/node";';
-const ENSURE_INSTALLED = '(await import("./src/tools/install/install.mjs")).ensureInstalled';
+const ENSURE_INSTALLED = '(await import("./src/tools/install/install.ts")).ensureInstalled';
 
 function runNode(args: readonly string[], env = {}): { status: number | null; stdout: string; stderr: string } {
   const options = { cwd: home, env: { PATH: join(home, "bin"), ...env }, encoding: "utf8" } as const;
@@ -36,7 +36,7 @@ function runNode(args: readonly string[], env = {}): { status: number | null; st
 }
 
 function install({ before = "", env = {}, body = ENSURE_INSTALLED } = {}): ReturnType<typeof runNode> {
-  const script = `import { main } from "./src/tools/run.mjs";
+  const script = `import { main } from "./src/tools/run.ts";
     Object.defineProperties(process, { platform: { value: "linux" }, arch: { value: "x64" } });
     process.report.getReport = () => ({ header: { glibcVersionRuntime: "2.36" } });
     ${MOVE_NODE}
@@ -59,8 +59,8 @@ describe("an existing installation", () => {
   ])("%s", (_, wanted, listed, isRepaired) => {
     write("package-lock.json", lockOf(wanted));
     write("node_modules/.package-lock.json", lockOf(listed));
-    const { stdout, stderr } = install();
-    expect(stdout.includes("npm install ran")).toBe(isRepaired);
+    const { stderr } = install();
+    expect(stderr.includes("npm install ran")).toBe(isRepaired);
     // The script that stands in for npm installs nothing.
     expect(stderr.includes("npm left out any")).toBe(isRepaired);
   });
@@ -80,8 +80,8 @@ describe("an existing installation", () => {
     write("package-lock.json", listOf({ book: {}, tool }));
     write("node_modules/.package-lock.json", listOf(present));
     for (const name of Object.keys(present)) write(`node_modules/${name}/package.json`, "{}");
-    const { stdout } = install({ body: `${ENSURE_INSTALLED}.bind(null, "${audience}")` });
-    expect(/--\w+=dev/.exec(stdout)?.[0]).toBe(scope);
+    const { stderr } = install({ body: `${ENSURE_INSTALLED}.bind(null, "${audience}")` });
+    expect(/--\w+=dev/.exec(stderr)?.[0]).toBe(scope);
   });
 
   const commandLock = {
@@ -131,17 +131,21 @@ describe("an existing installation", () => {
   test("npm does not get the setting allow-scripts as a variable, which it would refuse", () => {
     writeProgram("bin/npm", 'echo "[$npm_config_allow_scripts$NPM_CONFIG_ALLOW_SCRIPTS] $npm_config_cafile"');
     const env = { npm_config_allow_scripts: "esbuild", NPM_CONFIG_ALLOW_SCRIPTS: "esbuild", npm_config_cafile: "kept" };
-    expect(install({ env }).stdout).toContain("[] kept");
+    expect(install({ env }).stderr).toContain("[] kept");
   });
 
   test("gets the contributors' tools before one of their scripts runs", () => {
     write("package.json", "{}");
     write("script.ts", "export const name: string = process.argv[2]; console.log(name); process.exitCode = 3;");
-    write("src/tools/install/install.mjs", 'console.log("installs");');
-    const runScript = () => runNode(["src/tools/install/node.mjs", "script.ts", "ada"]);
-    expect(runScript()).toEqual({ status: 3, stdout: "ada\n", stderr: "installs\n" });
-    write("node_modules/vitest/package.json", "{}");
-    expect(runScript()).toEqual({ status: 3, stdout: "ada\n", stderr: "" });
+    write("src/tools/install/install.ts", 'export const ensureInstalled = () => console.error("installs");');
+    const ended = runNode(["src/tools/install/node.mjs", "script.ts", "ada"]);
+    expect(ended).toEqual({ status: 3, stdout: "ada\n", stderr: "installs\n" });
+  });
+
+  test("is repaired if a workspace lacks a package of its own", () => {
+    write("package-lock.json", JSON.stringify({ packages: { "engine/node_modules/any": {} } }));
+    write("node_modules/.package-lock.json", JSON.stringify({ packages: {} }));
+    expect(install().stderr).toContain("npm install ran");
   });
 
   test("is left alone if it is whole, and repaired if npm's list is cut off", () => {
@@ -149,6 +153,6 @@ describe("an existing installation", () => {
     write("node_modules/.package-lock.json", lockOf({}));
     expect(install()).toEqual({ status: 0, stdout: "", stderr: "" });
     write("node_modules/.package-lock.json", "{");
-    expect(install().stdout).toContain("npm install ran");
+    expect(install().stderr).toContain("npm install ran");
   });
 });

@@ -1,9 +1,8 @@
 // Writes dist/, the part of the package that a checkout does not have: the bundled command, the two libraries and their types.
 // The package has no dependencies, because everything is bundled. `files` in package.json lists the rest of it.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { copyPath, removePath } from "../../disk/files.mjs";
 import { originToPack } from "../../cli/assignment/origin.ts";
 import { builtInExamples, PACKED_EXAMPLES } from "../../cli/custom-labs/examples.ts";
 import { ROOT } from "../../cli/root.ts";
@@ -74,8 +73,9 @@ function selfContained(declarations: string, directory: string): string {
     );
 }
 
-removePath(join(ROOT, "dist"));
+rmSync(join(ROOT, "dist"), { recursive: true, force: true });
 write("dist/THIRD-PARTY-LICENSES.txt", collectLicenses(await bundle()));
 copyTypes();
-for (const [id, directory] of builtInExamples()) copyPath(directory, join(ROOT, PACKED_EXAMPLES, id));
+for (const [id, directory] of builtInExamples())
+  cpSync(directory, join(ROOT, PACKED_EXAMPLES, id), { recursive: true });
 write("dist/package.json", `${JSON.stringify({ type: "module", origin: originToPack(ROOT) })}\n`);

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { load } from "js-yaml";
+import { parse } from "yaml";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { installationFromGit } from "../../../test/book/published-steps.ts";
 
@@ -17,8 +17,9 @@ function cloneIn(name: string): (line: string) => string {
   const cwd = join(home, name);
   for (const file of [
     ".npmrc",
-    "src/tools/package/prepare.mjs",
-    "src/tools/run.mjs",
+    "src/package.json",
+    "src/tools/package/prepare.ts",
+    "src/tools/run.ts",
     "src/tools/install",
     "src/disk",
     "src/platform",
@@ -27,8 +28,8 @@ function cloneIn(name: string): (line: string) => string {
     cpSync(join(ROOT, file), join(cwd, file), { recursive: true });
   const files = {
     "package.json": JSON.stringify(manifest),
-    "src/tools/install/install.mjs": "export const ensureInstalled = () => {};",
-    "src/tools/site/build.mjs": "export const ensureBuilt = () => console.log('Building');",
+    "src/tools/install/install.ts": "export const ensureInstalled = () => {};",
+    "src/tools/site/build.ts": "export const ensureBuilt = () => console.log('Building');",
     "src/tools/package/pack.ts": `import fs from "node:fs";
       import { originToPack } from "../../cli/assignment/origin.ts";
       fs.mkdirSync("dist", { recursive: true });
@@ -62,7 +63,7 @@ test("the README's installation links the command to the clone, and builds nothi
 describe("a Git URL gives the built package, which knows its origin", () => {
   const remote = "https://ada:secret@example.com/book.git";
   const spec = "git+$WORKBOOK_URL#$WORKBOOK_VERSION";
-  const gitLab = load(readFileSync(join(ROOT, "static/class/gitlab-ci.yml"), "utf8")) as {
+  const gitLab = parse(readFileSync(join(ROOT, "static/class/gitlab-ci.yml"), "utf8")) as {
     grade: { script: string[] };
   };
   let typed: (line: string) => string;

@@ -1,9 +1,8 @@
 // Keeps the results of the build's simulations, so that each runs again only when its input or the code that runs it has changed.
 import { createHash, hash } from "node:crypto";
-import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { demonstrationsOf, type Lab, type QuestionRun } from "@workbook/labs";
-import { removePath } from "../../disk/files.mjs";
 import { ROOT, writeCache } from "../../lab-files/chapters.ts";
 
 /** One simulation, with every input that is not code. */
@@ -61,7 +60,8 @@ export function writeResult(simulation: Simulation, result: unknown): void {
 }
 
 export function deleteResultsOfOtherCode(): void {
-  for (const name of globSync("*", { cwd: CACHE })) if (name !== digestOfCode()) removePath(join(CACHE, name));
+  for (const name of globSync("*", { cwd: CACHE }))
+    if (name !== digestOfCode()) rmSync(join(CACHE, name), { recursive: true, force: true });
 }
 
 const CACHE = join(ROOT, ".cache/simulations");

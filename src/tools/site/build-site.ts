@@ -1,10 +1,10 @@
-// The program that build.mjs runs. For each language it bundles, simulates in reading order, and renders the pages last, because they show the results.
-// `npm start` serves a language as soon as it is bundled, and exchanges the messages of unfinished-site.d.mts with this program.
+// The program that build.ts runs. For each language it bundles, simulates in reading order, and renders the pages last, because they show the results.
+// `npm start` serves a language as soon as it is bundled, and exchanges the messages of unfinished-site.ts with this program.
 // Its argument, which only `npm start` gives, is the directory of the reader's language. That one is finished before another begins,
 // unless a browser asks for the other.
+import { cpSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { inspect } from "node:util";
-import { copyPath, removePath } from "../../disk/files.mjs";
 import { ROOT } from "../../lab-files/chapters.ts";
 import { addPreviewTags } from "../generators/preview-tags.ts";
 import { openSimulationQueue, THREADS_MAX, uncached } from "../site-data/simulation-threads.ts";
@@ -16,7 +16,7 @@ import { finishLanguage, shareAssets, writeServiceWorker } from "./finish-site.t
 import { buildInOrder, type BundledLanguage } from "./language-order.ts";
 import { addLevelPreloads } from "./level-preloads.ts";
 import { siteLanguages } from "./site-languages.ts";
-import type { BuildMessage, BuildRequest } from "./unfinished-site.d.mts";
+import type { BuildMessage, BuildRequest } from "./unfinished-site.ts";
 
 const BUILD = join(ROOT, "build");
 
@@ -40,10 +40,10 @@ async function buildSite(): Promise<void> {
   const languages = siteLanguages();
   // The parent may have ended while the imports were loading, which only a failed message reveals in time.
   await send({ kind: "started" });
-  removePath(BUILD);
+  rmSync(BUILD, { recursive: true, force: true });
   prepareSiteData(ROOT, queue);
   // Only the bundle of the language at the top has these files, but every language needs them.
-  copyPath(join(ROOT, "static"), BUILD);
+  cpSync(join(ROOT, "static"), BUILD, { recursive: true });
   const directoryOf = (language: string): string => (language === languages[0] ? "" : language);
   const first = languages.find((language) => directoryOf(language) === readersDirectory) ?? languages[0];
   await buildInOrder([...new Set([first, ...languages])], {

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { writeAtomically } from "../../disk/files.mjs";
+import { writeAtomically } from "../../disk/files.ts";
 import type { FetchedFile } from "../site-data/fetched-files.ts";
 import type { JobQueue } from "../site-data/job-queue.ts";
 import type { Simulation } from "../site-data/simulation-cache.ts";

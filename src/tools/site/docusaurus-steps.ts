@@ -1,6 +1,6 @@
 // The steps of `docusaurus build`, which itself can only run them all for one language after another. They are not a public API, so compare
 // this file with @docusaurus/core/lib/commands/build/buildLocale.js after an upgrade.
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { compile } from "@docusaurus/bundler";
@@ -11,7 +11,7 @@ import { createBuildClientConfig } from "@docusaurus/core/lib/webpack/client.js"
 import { createConfigureWebpackUtils, executePluginsConfigureWebpack } from "@docusaurus/core/lib/webpack/configure.js";
 import type * as Server from "@docusaurus/core/lib/webpack/server.js";
 import type { Props, RouteBuildMetadata } from "@docusaurus/types";
-import { removePath, renamePath } from "../../disk/files.mjs";
+import { renamePath } from "../../disk/files.ts";
 import { ROOT } from "../../lab-files/chapters.ts";
 
 type Configuration = Parameters<typeof executePluginsConfigureWebpack>[0]["config"];
@@ -93,7 +93,7 @@ function compileOwnMarkdown(config: Configuration): void {
 export async function renderPages(props: Props, serverBundlePath: string): Promise<void> {
   const clientManifestPath = manifestOf(props);
   const { collectedData } = await executeSSG({ props, serverBundlePath, clientManifestPath, router: "browser" });
-  removePath(dirname(serverBundlePath));
+  rmSync(dirname(serverBundlePath), { recursive: true, force: true });
   const routesBuildMetadata = Object.fromEntries(
     Object.entries<{ metadata: { public: RouteBuildMetadata } }>(collectedData).map(([route, { metadata }]) => [
       route,

@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
-import { copyPath, removeFile, removePath } from "../../disk/files.mjs";
 import { inlineSuspenseContent } from "./inline-suspense.ts";
 import { withPageStyles } from "./page-styles.ts";
 import { writeSearchIndex } from "./search-index.ts";
@@ -49,7 +48,8 @@ export function finishLanguage(site: Site, language: string, languages: readonly
     NOTICES.map((name) => readFileSync(join(siteDir, name), "utf8")).join("\n"),
   );
   writeSearchIndex(site);
-  for (const file of filesBelow(join(outDir, "pagefind"))) if (SEARCH_INTERFACE.test(basename(file))) removeFile(file);
+  for (const file of filesBelow(join(outDir, "pagefind")))
+    if (SEARCH_INTERFACE.test(basename(file))) rmSync(file, { force: true });
   const shared = path === "" ? [] : sharedStatics(siteDir, top.dir);
   // The worker has parts with the texts of each language.
   const isForeign = (file: string): boolean =>
@@ -85,10 +85,10 @@ function withForwarding(html: string, root: string, others: readonly string[]): 
 /** Moves a language's assets to those of the first, where a file with the same content has the same name. */
 export function shareAssets(outDir: string, top: string): void {
   if (relative(top, outDir) === "") return;
-  copyPath(join(outDir, "assets"), join(top, "assets"), { existing: "keep" });
-  removePath(join(outDir, "assets"));
+  cpSync(join(outDir, "assets"), join(top, "assets"), { recursive: true, force: false });
+  rmSync(join(outDir, "assets"), { recursive: true, force: true });
   // The theme looks for the logo below the language's address.
-  copyPath(join(top, LOGO), join(outDir, LOGO));
+  cpSync(join(top, LOGO), join(outDir, LOGO), { recursive: true });
 }
 
 function sharedStatics(siteDir: string, top: string): readonly string[] {

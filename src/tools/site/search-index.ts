@@ -1,9 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { globSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
 import redirects from "../../../docs/redirects.json" with { type: "json" };
-import { removePath } from "../../disk/files.mjs";
 import {
   CELL_BREAK,
   NOTE_MARK,
@@ -53,7 +52,7 @@ export function writeSearchIndex({ siteDir, outDir }: Readonly<Record<"siteDir" 
     const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
     if (status !== 0) throw new Error(`the search index cannot be made: ${stderr}`);
   } finally {
-    removePath(copies);
+    rmSync(copies, { recursive: true, force: true });
   }
   const [, language = "en"] = /<html[^>]* lang="?([\w-]+)/.exec(readFileSync(join(outDir, "index.html"), "utf8")) ?? [];
   const entries = entriesIn(readFileSync(join(outDir, "glossary/index.html"), "utf8"));

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { serveStaticSite } from "../../server/static-site.mjs";
-import { chosenHost, serveOnChosenPort } from "./serve-site.mjs";
+import { serveStaticSite } from "../../server/static-site.ts";
+import { chosenHost, serveOnChosenPort } from "./serve-site.ts";
 
-vi.mock(import("../../server/static-site.mjs"));
+vi.mock(import("../../server/static-site.ts"));
 
 afterEach(() => {
   vi.unstubAllEnvs();

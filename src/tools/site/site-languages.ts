@@ -1,7 +1,6 @@
 // Which languages the site is built in, and where each finds its sources.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { removeFile } from "../../disk/files.mjs";
 import { type Edition, openEdition } from "../../translations/edition.ts";
 import { languages } from "../../translations/languages.ts";
 import { findSources } from "../../translations/sources.ts";
@@ -63,7 +62,7 @@ export function writeSources(root: string, language: string): void {
   const wanted = new Set(paths.map((path) => join(directory, path)));
   for (const entry of readdirSync(directory, { recursive: true, withFileTypes: true }))
     if (entry.isFile() && !wanted.has(join(entry.parentPath, entry.name)))
-      removeFile(join(entry.parentPath, entry.name));
+      rmSync(join(entry.parentPath, entry.name), { force: true });
 }
 
 /** For each file of entries: its list, the field that names an entry, and the text that can take the notice. */

@@ -131,13 +131,13 @@ function bundlerSettings(
           ? {
               [resolve("../../ui/loading/fetch-data.ts")]: resolve("./read-data.ts"),
             }
-          : { tslib$: resolve("./import-default.mjs") }),
+          : { tslib$: resolve("./import-default.ts") }),
       },
     },
     module: {
       rules: [
-        { test: /prism-react-renderer[\\/]dist[\\/]index\.mjs$/, use: resolve("./trim-prism.mjs") },
-        ...(isServer ? [] : [{ test: PAGE_LISTS, enforce: "pre" as const, use: resolve("./trim-routes.mjs") }]),
+        { test: /prism-react-renderer[\\/]dist[\\/]index\.mjs$/, use: resolve("./trim-prism.ts") },
+        ...(isServer ? [] : [{ test: PAGE_LISTS, enforce: "pre" as const, use: resolve("./trim-routes.ts") }]),
       ],
     },
     mergeStrategy: { "optimization.minimizer": "prepend" },
@@ -167,7 +167,7 @@ const SPLIT_CHUNKS = {
     common: { test: (module: BundledModule) => isForEveryPage(module.nameForCondition?.() ?? module.resource ?? "") },
     // The event log and the Timeline view would otherwise each carry a copy.
     events: { test: /[\\/]text[\\/][\w-]+[\\/]events\.json$/, chunks: "async", enforce: true, priority: 60 },
-    // precompress.mjs finds it by its name.
+    // precompress.ts finds it by its name.
     terminal: { name: "terminal", test: /[\\/]@xterm[\\/].*js$/, chunks: "async", enforce: true, priority: 60 },
     // Docusaurus puts all CSS in one file that blocks every page. The terminal's, and each NAME.lazy.css, load with the workbench instead.
     lazyCss: {

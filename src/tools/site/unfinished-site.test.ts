@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { serveStaticSite } from "../../server/static-site.mjs";
-import { unfinishedSite } from "./unfinished-site.mjs";
+import { serveStaticSite } from "../../server/static-site.ts";
+import { unfinishedSite } from "./unfinished-site.ts";
 
 const DATA = "assets/data/run-a.0123abcd.json";
 

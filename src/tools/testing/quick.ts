@@ -28,7 +28,7 @@ const changed = [...modified, ...added];
 const selected = affectedTests(changed, tests);
 console.log(`Files changed since ${base}: ${changed.length}. Test files selected: ${selected.length}.`);
 if (selected.length > 0) {
-  const args = [join(ROOT, "src/tools/testing/test.mjs"), ...selected];
+  const args = [join(ROOT, "src/tools/testing/run-tests.ts"), ...selected];
   process.exitCode = spawnSync(process.execPath, args, { cwd: ROOT, stdio: "inherit" }).status ?? 1;
 }
 

@@ -32,7 +32,7 @@ export interface Stage {
   readonly name: string;
   readonly journal: string;
   /** Undefined if the runner chooses them. */
-  readonly files?: readonly string[];
+  readonly files?: readonly string[] | undefined;
   /** Runs the files that have not passed yet, and resolves to the runner's exit code. */
   readonly start: (outstanding: readonly string[]) => Promise<number>;
 }

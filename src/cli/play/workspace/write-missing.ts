@@ -2,7 +2,7 @@
 // directory, and repairs an old one.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { DRAFT_PREFIX } from "../../../disk/files.mjs";
+import { DRAFT_PREFIX } from "../../../disk/files.ts";
 import { exerciseFiles } from "../../assignment/exercise-files.ts";
 import { type Files, isUnchanged, writeNewFiles } from "../../assignment/write-files.ts";
 import { InvalidInput, shownPath } from "../../invalid.ts";
