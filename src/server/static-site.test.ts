@@ -1,5 +1,6 @@
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { get, type IncomingMessage } from "node:http";
+import { get, type IncomingMessage, type ServerResponse } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
@@ -90,4 +91,29 @@ test.skipIf(process.platform !== "linux")("another address is served only if it 
   onTestFinished(chosen.close);
   expect(chosen.url).toBe(`http://127.0.0.2:${site.port}/`);
   expect(await (await fetch(chosen.url)).text()).toBe("index.html");
+});
+
+test("a request that fails gets an error, and the next one is served", async () => {
+  const intercept = async (path: string) => (path === "map/" ? Promise.reject(new Error("broken")) : false);
+  const { url, close } = await serveStaticSite({ directory, baseUrl: "/", port: 0, intercept });
+  onTestFinished(close);
+  expect([(await fetch(`${url}map/`)).status, (await fetch(url)).status]).toEqual([500, 200]);
+});
+
+test.each(["gzip", "identity"])("a request that waits may be abandoned (%s)", async (encoding) => {
+  const client = new AbortController();
+  const released = Promise.withResolvers<void>();
+  const intercept = async (path: string, _: unknown, response: ServerResponse) => {
+    if (path !== "map/") return false;
+    client.abort();
+    await once(response, "close");
+    released.resolve();
+    return false;
+  };
+  const { url, close } = await serveStaticSite({ directory, baseUrl: "/", port: 0, intercept });
+  onTestFinished(close);
+  const abandoned = fetch(`${url}map/`, { signal: client.signal, headers: { "accept-encoding": encoding } });
+  await expect(abandoned).rejects.toThrow("aborted");
+  await released.promise;
+  expect(await (await fetch(url)).text()).toBe("index.html");
 });

@@ -1,11 +1,12 @@
 // Serves a built site as a static host would: directories by their index.html, and 404.html for everything else.
 // It imports no packages, because `npm start` takes its port before it installs them.
-import { createReadStream, readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
-import { pipeline } from "node:stream";
-import { createGzip, gzipSync } from "node:zlib";
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
 
 /** Gets each request first, with its decoded path below the base URL. Resolves to whether it has responded. */
 export type Interceptor = (path: string, request: IncomingMessage, response: ServerResponse) => Promise<boolean>;
@@ -56,6 +57,7 @@ const types: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
   ".xml": "application/xml; charset=utf-8",
 };
+const HASHED = /[\\/]assets[\\/].*\.[0-9a-f]{8}\./;
 const compressible = /^(text|application\/(json|xml|manifest))|svg/;
 
 /** Serves a directory. Rejects with the system's error, such as EADDRINUSE, if the port is not available. */
@@ -68,13 +70,20 @@ export async function serveStaticSite({
   intercept,
 }: StaticSiteOptions): Promise<StaticSite> {
   const base = segmentsOf(`/${baseUrl}`) ?? [];
-  const listener: RequestListener = async (request, response) => {
+  const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const path = pathBelow(base, request);
     if (path !== undefined && (await intercept?.(path, request, response))) return;
     const name = Object.keys(files).find((fileName) => request.url === directoryUrl(base) + fileName);
-    if (name === undefined) respond(request, response, { directory, base });
+    if (name === undefined) await respond(request, response, { directory, base });
     else
       response.writeHead(200, { "content-type": types[extname(name)], "cache-control": "no-cache" }).end(files[name]);
+  };
+  const listener: RequestListener = (request, response) => {
+    answer(request, response).catch((error: unknown) => {
+      console.error(`Could not answer ${JSON.stringify(request.url)}: ${String(error)}`);
+      if (response.headersSent) response.destroy();
+      else response.writeHead(500, { "content-type": "text/plain" }).end("internal server error\n");
+    });
   };
   const first = await listen(listener, port, host ?? "127.0.0.1");
   const servers = [first];
@@ -109,7 +118,7 @@ function listen(listener: RequestListener, port: number, host: string): Promise<
   });
 }
 
-function respond(request: IncomingMessage, response: ServerResponse, { directory, base }: Mount): void {
+async function respond(request: IncomingMessage, response: ServerResponse, { directory, base }: Mount): Promise<void> {
   if (request.method !== "GET" && request.method !== "HEAD") {
     response.writeHead(405, { allow: "GET, HEAD" }).end();
     return;
@@ -131,7 +140,7 @@ function respond(request: IncomingMessage, response: ServerResponse, { directory
     }
   }
   const missing = missingPage({ directory, base }, segments);
-  if (missing !== undefined) send(request, response, 404, missing);
+  if (missing !== undefined) await send(request, response, 404, missing);
   else response.writeHead(404, { "content-type": "text/plain" }).end("not found\n");
 }
 
@@ -173,21 +182,19 @@ function isFile(path: string): boolean {
   }
 }
 
-function send(request: IncomingMessage, response: ServerResponse, status: number, file: string): void {
+/** Reads the file before it sends the head, so that a file which a build has just removed gets an error. */
+async function send(request: IncomingMessage, response: ServerResponse, status: number, file: string): Promise<void> {
   const type = types[extname(file)] ?? "application/octet-stream";
   const encoding = compressible.test(type) ? encodingFor(request, file) : undefined;
-  const hashed = /[\\/]assets[\\/].*\.[0-9a-f]{8}\./.test(file);
+  const body = encoding === "gzip" ? await gzipped(file) : await readFile(encoding === "br" ? `${file}.br` : file);
   response.writeHead(status, {
     "content-type": type,
-    "cache-control": hashed ? "public, max-age=31536000, immutable" : "no-cache",
+    "cache-control": HASHED.test(file) ? "public, max-age=31536000, immutable" : "no-cache",
     "x-content-type-options": "nosniff",
     vary: "accept-encoding",
     ...(encoding === undefined ? {} : { "content-encoding": encoding }),
   });
-  if (request.method === "HEAD") response.end();
-  else if (encoding === "gzip" && hashed) response.end(compressedAsset(file));
-  else if (encoding === "gzip") pipeline(createReadStream(file), createGzip({ level: 6 }), response, ignoreHangUp);
-  else pipeline(createReadStream(encoding === "br" ? `${file}.br` : file), response, ignoreHangUp);
+  response.end(body);
 }
 
 /** Brotli where the build has written it, or else gzip. A client refuses an encoding with `q=0`. Source: RFC 9110, section 12.5.3. */
@@ -203,11 +210,8 @@ function encodingFor({ headers }: IncomingMessage, file: string): "br" | "gzip" 
 const compressedAssets = new Map<string, Buffer>();
 
 /** A file whose name has a hash of its content never changes, so it is compressed only once. */
-function compressedAsset(file: string): Buffer {
-  const compressed = compressedAssets.get(file) ?? gzipSync(readFileSync(file));
-  compressedAssets.set(file, compressed);
+async function gzipped(file: string): Promise<Buffer> {
+  const compressed = compressedAssets.get(file) ?? (await promisify(gzip)(await readFile(file)));
+  if (HASHED.test(file)) compressedAssets.set(file, compressed);
   return compressed;
 }
-
-/** A browser that closes early needs no handling. */
-function ignoreHangUp(): void {}
