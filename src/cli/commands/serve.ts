@@ -46,13 +46,9 @@ export async function serve(args: readonly string[], terminal: Terminal): Promis
   const paced = new PacedWorld(afterSetUp(await worldOf(options), options.setUp), options.speed);
   const credentials = credentialsFor({ use: "server", name: "kube-apiserver", hosts: HOSTS });
   const listener = createListener(credentials, {
-    request: (message, reply) => {
-      handleHttpRequest(paced, message, reply).catch((error: unknown) => {
-        terminal.error(`workbook serve: ${String(error)}\n`);
-        reply.destroy();
-      });
-    },
+    request: (message, reply) => handleHttpRequest(paced, message, reply),
     upgrade: createUpgradeHandler(paced),
+    onError: (error) => terminal.error(`workbook serve: ${String(error)}\n`),
   });
   try {
     await listen(listener.server, options.port);
@@ -139,7 +135,7 @@ function settle(world: World, millis: number): World {
 
 function listen(server: Server, port: number): Promise<void> {
   return new Promise((done, fail) => {
-    server.once("error", (error: NodeJS.ErrnoException) => {
+    server.on("error", (error: NodeJS.ErrnoException) => {
       const isBusy = error.code === "EADDRINUSE";
       fail(isBusy ? new InvalidInput(cliText.portInUse({ port })) : error);
     });

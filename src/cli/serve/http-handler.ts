@@ -48,11 +48,16 @@ export async function handleHttpRequest(
   const request = apiRequestOf(message, body);
   const writer = new ResponseWriter(paced, message, reply);
   writer.exchange = paced.open(request, identityOf(message), (update) => {
-    const isResponse = update.kind === "response";
-    writer.receive(isResponse ? { ...update, response: withDescriptions(request, update.response) } : update);
+    try {
+      const isResponse = update.kind === "response";
+      writer.receive(isResponse ? { ...update, response: withDescriptions(request, update.response) } : update);
+    } catch (error) {
+      failReply(reply, error);
+    }
   });
   await paced.answerTogether();
-  if (paced.failure !== undefined && !reply.headersSent) reportEngineFailure(reply, paced.failure);
+  if (paced.failure !== undefined && !reply.headersSent)
+    failReply(reply, `the engine stopped: ${paced.failure.message}`);
 }
 
 /** HTTP/2 has no `Connection` header. */
@@ -162,8 +167,8 @@ class ResponseWriter {
     this.#reply.writeHead(code, { ...headers, "content-length": length });
     // A short string is sent in one write with the headers. Latin-1 is the fastest encoding when each character is one
     // byte.
-    if (typeof body !== "string") this.#reply.end(body.toString("latin1"), "latin1");
-    else this.#reply.end(body, length === body.length ? "latin1" : "utf8");
+    const isAscii = typeof body === "string" && length === body.length;
+    this.#reply.end(isAscii ? body : Buffer.from(body).toString("latin1"), "latin1");
   }
 
   #sendLong(code: number, headers: Record<string, string | string[]>, body: Buffer): void {
@@ -190,11 +195,17 @@ export function headersOf(response: ApiResponse): Record<string, string | string
     "content-type": isText ? "text/plain" : "application/json",
   };
   for (const [name, value] of Object.entries(response.headers ?? {})) {
-    headers[name] = name === "warning" ? value.split("\n") : value;
+    // Go sends a header as UTF-8, and Node.js takes one character for each byte.
+    const bytes = Buffer.from(value).toString("latin1");
+    headers[name] = name === "warning" ? bytes.split("\n") : bytes;
   }
   return headers;
 }
 
-function reportEngineFailure(reply: ServerResponse, failure: Error): void {
-  reply.writeHead(500, { "content-type": "text/plain" }).end(`the engine stopped: ${failure.message}\n`);
+/** Answers with an error, or breaks off a response that has begun. */
+export function failReply(reply: ServerResponse, cause: unknown): void {
+  if (reply.headersSent) reply.destroy();
+  else
+    reply.writeHead(500, { "content-type": "text/plain; charset=utf-8" }).end(`${String(cause)}
+`);
 }

@@ -1,16 +1,24 @@
-import { createServer as createHttpServer, type IncomingMessage, type RequestListener } from "node:http";
+import {
+  createServer as createHttpServer,
+  type IncomingMessage,
+  type RequestListener,
+  type ServerResponse,
+} from "node:http";
 import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
 import { createServer, type Server, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { AUTHORITY_CERTIFICATE } from "@workbook/engine";
 import type { Credentials } from "./credentials.ts";
+import { failReply } from "./http-handler.ts";
 
 /** The first byte of a TLS connection. Source: RFC 8446, section 5.1: ContentType handshake. */
 const HANDSHAKE = 22;
 
 interface RequestHandlers {
-  readonly request: RequestListener;
+  readonly request: (message: IncomingMessage, reply: ServerResponse) => Promise<void>;
   readonly upgrade: (message: IncomingMessage, socket: Duplex, head: Buffer) => void;
+  /** Gets what a handler has thrown. That ends only its own request. */
+  readonly onError: (error: unknown) => void;
 }
 
 export interface ApiListener {
@@ -24,8 +32,23 @@ export interface ApiListener {
  * proxy`.
  * Go's client needs HTTP/2 to distinguish a watch that reached its deadline from a broken one.
  */
-export function createListener({ certificate, key }: Credentials, { request, upgrade }: RequestHandlers): ApiListener {
+export function createListener({ certificate, key }: Credentials, handlers: RequestHandlers): ApiListener {
   const identity = { cert: certificate, key, ca: AUTHORITY_CERTIFICATE, requestCert: true, rejectUnauthorized: false };
+  const request: RequestListener = (message, reply) => {
+    handlers.request(message, reply).catch((error: unknown) => {
+      handlers.onError(error);
+      failReply(reply, error);
+    });
+  };
+  const upgrade: RequestHandlers["upgrade"] = (message, socket, head) => {
+    socket.on("error", () => socket.destroy());
+    try {
+      handlers.upgrade(message, socket, head);
+    } catch (error) {
+      handlers.onError(error);
+      socket.destroy();
+    }
+  };
   const plain = createHttpServer(request);
   const secure = createSecureServer({ ...identity, allowHTTP1: true }, asHttp2Handler(request));
   const servers = [plain, secure];

@@ -102,3 +102,25 @@ test("a served cluster drops its trace, its inputs, old revisions and expired Ev
   expect(paced.failure).toBeUndefined();
   paced.close();
 });
+
+test("a request on which the engine throws gets an error, and the next one is served", () => {
+  const paced = new PacedWorld(boot(cluster(1), { seed: 1 }), 1);
+  const codes: number[] = [];
+  const post = (body: object): void => {
+    const request = { method: "POST", path: "/api/v1/namespaces/default/configmaps", body } as const;
+    paced.open(request, ADMIN.identity, (message) => message.kind === "response" && codes.push(message.response.code));
+    isArmed = true;
+    paced.answerNow();
+  };
+  let isArmed = false;
+  post({
+    metadata: { name: "a" },
+    get data() {
+      if (isArmed) throw new Error("a bug");
+      return {};
+    },
+  });
+  post({ metadata: { name: "a" } });
+  expect([codes, paced.failure]).toEqual([[500, 201], undefined]);
+  paced.close();
+});

@@ -52,6 +52,8 @@ export class PacedWorld {
   readonly #listeners = new Map<number, Listener>();
   /** The exchanges that have no response yet, with their deadlines in simulated time. */
   readonly #unanswered = new Map<number, Millis>();
+  /** The world before the latest input, and the exchanges that sent it, until a client hears of a later world. */
+  #checkpoint: { readonly world: World; readonly exchanges: number[] } | undefined;
   #batch: Promise<void> | undefined;
   readonly #timer: NodeJS.Timeout;
   readonly #speed: number;
@@ -87,6 +89,7 @@ export class PacedWorld {
    */
   open(request: ApiRequest, identity: Identity | null, listener: Listener): number {
     const sent = send(this.#world, this.#inWorldTime(request), identity);
+    this.#keepCheckpoint(sent.exchange);
     this.#world = sent.world;
     this.#unanswered.set(sent.exchange, this.#world.simulation.now + AHEAD_MILLIS_MAX);
     this.#listeners.set(sent.exchange, (message) => {
@@ -104,6 +107,7 @@ export class PacedWorld {
         while (this.#unanswered.has(exchange) && this.#nextAt() <= limit) this.#step({ until: this.#nextAt() });
     });
     this.#unanswered.clear();
+    this.#checkpoint = undefined;
   }
 
   /**
@@ -129,9 +133,16 @@ export class PacedWorld {
   }
 
   /** Sends another message on an open exchange. */
-  sendMessage(message: unknown): void {
+  sendMessage(message: { readonly id: number; readonly [field: string]: unknown }): void {
+    this.#keepCheckpoint(message.id);
     this.#world = say(this.#world, message);
     this.#guard(() => this.#step({ for: 2 }));
+    if (this.#unanswered.size === 0) this.#checkpoint = undefined;
+  }
+
+  #keepCheckpoint(exchange: number): void {
+    this.#checkpoint ??= { world: this.#world, exchanges: [] };
+    this.#checkpoint.exchanges.push(exchange);
   }
 
   /** Ends an exchange whose client has disconnected. */
@@ -187,18 +198,41 @@ export class PacedWorld {
   #deliver(): void {
     const inbox = letters(this.#world);
     this.#world = inbox.world;
-    if (inbox.letters.length > 0) this.#lastDeliveryAt = performance.now();
+    if (inbox.letters.length === 0) return;
+    this.#lastDeliveryAt = performance.now();
+    this.#checkpoint = undefined;
     for (const message of inbox.letters) this.#listeners.get(message.id)?.(message);
   }
 
-  /** Stops the clock if the engine throws, and saves the error for the clients and the process to report. */
+  /**
+   * If the engine throws, the input that it was handling is taken back and gets an error. Without such an input, the
+   * clock stops, and the error is saved for the clients and the process to report.
+   */
   #guard(work: () => void): void {
     if (this.#failure !== undefined) return;
     try {
       work();
     } catch (error) {
-      this.#failure = error instanceof Error ? error : new Error(String(error));
+      const failure = error instanceof Error ? error : new Error(String(error));
+      if (this.#takeBack(failure)) return;
+      this.#failure = failure;
       this.close();
     }
+  }
+
+  #takeBack({ message }: Error): boolean {
+    if (this.#checkpoint === undefined) return false;
+    const { world, exchanges } = this.#checkpoint;
+    this.#checkpoint = undefined;
+    // The failed exchanges keep their numbers, because their clients still hang up.
+    this.#world = { ...world, visitors: this.#world.visitors };
+    const text = `the simulation failed, and has undone this request: ${message}`;
+    for (const id of exchanges)
+      this.#listeners.get(id)?.(
+        this.#unanswered.has(id)
+          ? { kind: "response", id, response: { code: 500, body: text } }
+          : { kind: "closed", id, status: { status: "Failure", message: text } },
+      );
+    return true;
   }
 }

@@ -39,6 +39,7 @@ export class Spdy {
     this.#tunnel = tunnel;
     this.#listener = listener;
     tunnel.on("data", (chunk: Buffer) => this.#read(chunk));
+    this.#inflate.on("error", () => tunnel.destroy());
   }
 
   #read(chunk: Buffer): void {
@@ -48,7 +49,8 @@ export class Spdy {
       if (this.#rest.length < length) return;
       const frame = this.#rest.subarray(0, length);
       this.#rest = this.#rest.subarray(length);
-      this.#queue = this.#queue.then(async () => await this.#handle(frame));
+      // A malformed frame ends only its own connection.
+      this.#queue = this.#queue.then(() => this.#handle(frame)).catch(() => void this.#tunnel.destroy());
     }
   }
 

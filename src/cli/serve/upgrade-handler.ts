@@ -39,8 +39,12 @@ export function createUpgradeHandler(
     const waiting: FromServer[] = [];
     let transport: StreamTransport | undefined;
     const receive = (update: FromServer): void => {
-      if (transport === undefined) waiting.push(update);
-      else transport.receive(update);
+      try {
+        if (transport === undefined) waiting.push(update);
+        else transport.receive(update);
+      } catch {
+        socket.destroy(); // One client's failure must not reach the world, which would stop.
+      }
     };
     const request = { ...apiRequestOf(message, Buffer.alloc(0)), method: "GET" as const };
     const exchange = paced.open(request, identityOf(message), receive);
