@@ -12,7 +12,7 @@ import type { Topology } from "./boot/topology.ts";
 import { type Input, inputsOf, type World } from "./world.ts";
 
 /** The engine whose behaviour a recording relies on; a change of behaviour is a change of version. */
-export const ENGINE_VERSION = "0.11.0";
+export const ENGINE_VERSION = "0.12.0";
 
 /** The seed and inputs of a world. Replaying them gives the same world. */
 export interface Recording {
