@@ -76,6 +76,8 @@ export default defineConfig({
     env: {
       // Commands that the tests start would follow the contributor's locale.
       WORKBOOK_LANG: "en",
+      // They would also fill the contributor's own cache.
+      XDG_CACHE_HOME: join(import.meta.dirname, ".cache/user"),
       // The tar of macOS would add an entry ._NAME with each file's attributes.
       COPYFILE_DISABLE: "1",
     },

@@ -1,19 +1,20 @@
 #!/usr/bin/env node
 // Starts the command line: from dist/ in the installed package, and from the sources in a checkout.
 import { existsSync } from "node:fs";
-import module from "node:module";
 import { isClone } from "../platform/require-node.mjs";
 
-const PACKAGED = new URL("../../dist/modules/main.cjs", import.meta.url);
+const BUNDLE = new URL(isClone ? "../../.cache/workbook/" : "../../dist/modules/", import.meta.url);
 
 try {
-  module.enableCompileCache();
-  if (isClone) await startFromSources();
-  else if (existsSync(PACKAGED)) await (await import(PACKAGED.href)).finished;
-  else
+  if (!isClone && !existsSync(BUNDLE))
     throw new Error(
       'workbook: this package has no build; install a clone with "npm install --global --install-links=false", or the tarball that "npm pack" makes of a clone or a Git URL',
     );
+  // Until the compile cache is on, any TypeScript would first have to load the program that strips its types.
+  const userCache = new URL("user-cache.cjs", BUNDLE);
+  (await import(existsSync(userCache) ? userCache.href : "../disk/user-cache.ts")).enableCompileCache();
+  if (isClone) await startFromSources();
+  else await (await import(new URL("main.cjs", BUNDLE).href)).finished;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 2;

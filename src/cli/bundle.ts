@@ -94,7 +94,9 @@ async function bundle(name: Program): Promise<void> {
   const { output, inputs } = await programs[name].build();
   const sources: Record<string, number> = {};
   const chunks = output.filter((file) => file.type === "chunk");
-  for (const file of output)
+  // Another command may start meanwhile, and must find every chunk that an entry names.
+  const isEntry = (file: (typeof output)[number]): boolean => file.type !== "chunk" || file.isEntry;
+  for (const file of output.toSorted((a, b) => Number(isEntry(a)) - Number(isEntry(b))))
     writeAtomically(join(directory, file.fileName), file.type === "chunk" ? file.code : file.source);
   for (const source of [...chunks.flatMap(({ moduleIds }) => moduleIds.filter(isAbsolute)), ...inputs, LOCK_FILE]) {
     const modifiedAt = statSync(source).mtimeMs;

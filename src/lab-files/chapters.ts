@@ -143,12 +143,19 @@ export function cached<Value>(name: string, inputStamp: string, compute: () => V
   compilerStamp ??= COMPILER.map((path) => stampOf(path)).join();
   const stamp = `${inputStamp},${compilerStamp}`;
   const file = join(CACHE, `${name}.json`);
-  const stored =
-    memoryCache.get(name) ?? (existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Cached) : undefined);
+  const stored = memoryCache.get(name) ?? readCached(file);
   const current = stored?.stamp === stamp ? stored : { stamp, value: compute() };
   if (current !== stored) writeCache(file, JSON.stringify(current));
   memoryCache.set(name, current);
   return current.value as Value;
+}
+
+function readCached(file: string): Cached | undefined {
+  try {
+    return JSON.parse(readFileSync(file, "utf8")) as Cached;
+  } catch {
+    return undefined; // Absent or damaged.
+  }
 }
 
 /** In a read-only checkout, nothing is stored. */

@@ -41,6 +41,7 @@ test("the installed command needs the version, but no TypeScript", () => {
     cpSync(join(ROOT, file), join(home, file));
   mkdirSync(join(home, "dist/modules"), { recursive: true });
   writeFileSync(join(home, "dist/modules/main.cjs"), 'console.log("started");');
+  writeFileSync(join(home, "dist/modules/user-cache.cjs"), "exports.enableCompileCache = () => {};");
   expect(runNode(["--no-strip-types", "src/cli/bin.mjs"], home)).toMatchObject({ status: 0, stdout: "started\n" });
   expect(runNode([TOO_OLD, "src/cli/bin.mjs"], home)).toMatchObject({
     status: 2,

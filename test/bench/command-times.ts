@@ -84,7 +84,7 @@ function timeOnEach(checkouts: readonly string[], lines: readonly string[]): rea
 function workbook({ checkout, directory }: Side, line: string): Usage {
   const before = performance.now();
   const args = [join(checkout, "src/cli/bin.mjs"), ...line.split(" ")];
-  const env = { NODE_COMPILE_CACHE: join(directory, "cache") };
+  const env = { NODE_COMPILE_CACHE: join(directory, "cache"), XDG_CACHE_HOME: directory };
   const { status, stderr, mebibytes } = runMeasured(args, { cwd: directory, env });
   if (status !== 0) throw new Error(`workbook ${line}: exit code ${status}\n${stderr}`);
   return { seconds: (performance.now() - before) / 1000, mebibytes };

@@ -18,7 +18,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 test("grading one lab builds no other, and loads neither other chapters nor unused parts of the engine", async () => {
   // V8 writes one file for each thread, with its scripts and the number of calls of each function.
   const coverage = join(home, ".coverage");
-  const env = { ...process.env, NODE_V8_COVERAGE: coverage, NODE_DISABLE_COMPILE_CACHE: "1" };
+  const env = { ...process.env, NODE_V8_COVERAGE: coverage, NODE_DISABLE_COMPILE_CACHE: "1", WORKBOOK_CACHE: "off" };
   expect(execFileSync(process.execPath, [program, "grade", home], { env, encoding: "utf8" })).toContain("5 of 5");
   const readThreads = (): Profiler.ScriptCoverage[][] =>
     readdirSync(coverage).map((thread) => JSON.parse(readFileSync(join(coverage, thread), "utf8")).result);

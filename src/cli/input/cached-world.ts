@@ -1,39 +1,62 @@
 // A set-up gives the same world each time, and reading an incident's takes a fiftieth of the time that simulating it does.
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { World } from "@workbook/engine";
-import { findRunCache, type RunCache, storeInCache } from "../run-cache.ts";
+import { writeAtomically } from "../../disk/files.ts";
+import { ENTRY_PREFIX, openUserCache, trimCache } from "../../disk/user-cache.ts";
 
 interface Entry {
   readonly key: string;
   readonly world: World;
 }
 
-/** Returns what `simulate` returned in an earlier run of this bundle with equal `inputs`, or else calls it. */
-export function cachedWorld(
-  inputs: readonly unknown[],
-  simulate: () => World,
-  cache: RunCache | undefined = findRunCache(),
+interface WorldCache {
+  readonly directory: string;
+  /** A hash of all the bundle's code. */
+  readonly digest: string;
+}
+
+/**
+ * Returns what `simulate` returned for equal inputs in an earlier run of this bundle, or else calls it.
+ * It must be a module's function, whose result depends on its inputs alone.
+ */
+export function cachedWorld<const Inputs extends readonly unknown[]>(
+  simulate: (...inputs: Inputs) => World,
+  inputs: Inputs,
+  cache: WorldCache | undefined = findCache(),
 ): World {
-  if (cache === undefined) return simulate();
-  const key = hash("sha256", JSON.stringify([cache.parts, inputs]));
-  // Worlds replace each other in 256 files, which limits the cache's size.
-  const file = join(cache.directory, `workbook-world-${key.slice(0, 2)}.bin`);
+  if (cache === undefined) return simulate(...inputs);
+  const key = hash("sha256", JSON.stringify([cache.digest, simulate.name, inputs]));
+  const file = join(cache.directory, `${ENTRY_PREFIX}world-${key}`);
   const stored = readEntry(file);
   if (stored?.key === key) return stored.world;
-  const world = simulate();
-  storeInCache(file, () => gzipSync(serialize(innermostFirst({ key, world })), { level: 1 }));
+  const world = simulate(...inputs);
+  try {
+    writeAtomically(file, gzipSync(serialize(innermostFirst({ key, world })), { level: 1 }), { mode: 0o600 });
+    trimCache(cache.directory);
+  } catch {
+    // On a full or read-only disk, the next start is only slower.
+  }
   return world;
+}
+
+/** Undefined when the command runs from its sources, or the user has no cache. */
+function findCache(): WorldCache | undefined {
+  const directory = import.meta.url.endsWith(".ts") ? undefined : openUserCache();
+  if (directory === undefined) return undefined;
+  const { digest } = createRequire(import.meta.url)(join(import.meta.dirname, "parts.json")) as { digest: string };
+  return { directory, digest };
 }
 
 function readEntry(file: string): Entry | undefined {
   try {
     return (deserialize(gunzipSync(readFileSync(file))) as readonly Entry[]).at(-1);
   } catch {
-    return undefined; // Absent or damaged.
+    return undefined; // Absent, or damaged, which gzip's checksum reveals. The caller replaces it.
   }
 }
 

@@ -4,11 +4,15 @@ import { cachedWorld } from "./cached-world.ts";
 
 /** The learner's cluster after the lab's set-up. */
 export function learnersStartOf(lab: Lab, seed: number = lab.seed): World {
-  return cachedWorld([lab, seed], () => stageStarter(lab, seed).world);
+  return cachedWorld(starterWorld, [lab, seed]);
+}
+
+function starterWorld(lab: Lab, seed: number): World {
+  return stageStarter(lab, seed).world;
 }
 
 /** The cluster from which a grade begins. It is usually the one that the learner's shell has already set up. */
 export function gradedStartOf(lab: Lab, seed: number): World {
   if (isGradedInWholeCluster(lab)) return learnersStartOf(lab, seed);
-  return cachedWorld([lab, seed, "reduced"], () => startOf(lab, seed));
+  return cachedWorld(startOf, [lab, seed]);
 }

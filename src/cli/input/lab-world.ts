@@ -22,16 +22,18 @@ export const PROBED_MILLIS = 25_000;
 
 /** The world that a lab starts with, or the free cluster with a control plane and two workers. */
 export function worldFor(labId: string | undefined, seed: number | undefined): World {
-  return labId === undefined ? probedWorld(freeCluster(), seed ?? 1) : learnersStartOf(labNamed(labId), seed);
+  return labId === undefined
+    ? cachedWorld(probedWorld, [freeCluster(), seed ?? 1])
+    : learnersStartOf(labNamed(labId), seed);
 }
 
 /** Three machines for `--cluster`: bare ones, or a kubeadm cluster of the given version. */
 export function clusterNamed(name: string, seed = 1): World {
   if (name === "bare") return boot(bareMachines(3), { seed });
   if (!releases().includes(name)) throw new InvalidInput(cliText.shellCluster({ name }));
-  return probedWorld(kubeadmCluster(3, name), seed);
+  return cachedWorld(probedWorld, [kubeadmCluster(3, name), seed]);
 }
 
 function probedWorld(cluster: Topology, seed: number): World {
-  return cachedWorld([cluster, seed, PROBED_MILLIS], () => advance(boot(cluster, { seed }), { for: PROBED_MILLIS }));
+  return advance(boot(cluster, { seed }), { for: PROBED_MILLIS });
 }

@@ -1,4 +1,5 @@
 import module from "node:module";
+import { enableCompileCache } from "../../disk/user-cache.ts";
 
 /**
  * Halves the time that a thread needs to load the engine, by caching compiled sources between runs and skipping module
@@ -6,7 +7,7 @@ import module from "node:module";
  * Source: Node.js, module.enableCompileCache and module.registerHooks.
  */
 export function loadQuickly(): void {
-  module.enableCompileCache();
+  enableCompileCache();
   // A bundle has no sources to load.
   if (!import.meta.url.endsWith(".ts")) return;
   module.registerHooks({

@@ -4,7 +4,6 @@ import { type MessagePort, parentPort, Worker } from "node:worker_threads";
 import { watchCpu } from "./cpu-watchdog.ts";
 import { loadQuickly } from "./quick-loading.ts";
 import type { CpuAllowance, LevelTask, OnClockStart, ThreadMessage, ThreadTask } from "./task.ts";
-import { loadWarmCore } from "./warm-core.ts";
 
 /** What the worker thread tells the main thread, which passes on all but the start of the clock. */
 type WorkerMessage = ThreadMessage | ({ readonly kind: "clock-started" } & CpuAllowance);
@@ -41,7 +40,6 @@ async function work(port: MessagePort): Promise<void> {
   const send = (message: WorkerMessage): void => port.postMessage(message);
   const onClockStart: OnClockStart = (allowance) => send({ ...allowance, kind: "clock-started" });
   loadQuickly();
-  let storeBytecode = loadWarmCore();
   const { perform } = await import("./perform.ts");
   const take = async (task: ThreadTask | LevelTask): Promise<void> => {
     // Only a level needs the drawings, which would slow down the start of every grade.
@@ -49,8 +47,6 @@ async function work(port: MessagePort): Promise<void> {
       task.kind === "level"
         ? await (await import("./level/calls.ts")).performCall(task, onClockStart)
         : perform(task, progressSender(send), onClockStart);
-    storeBytecode?.();
-    storeBytecode = undefined;
     send({ kind: "done", outcome });
   };
   port.on("message", (task: ThreadTask | LevelTask) => void take(task));

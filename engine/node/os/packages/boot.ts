@@ -38,7 +38,8 @@ export function firstBoot(initial: RuntimeState): RuntimeState {
   const { version, joins, needs = [] } = initial.settings.node;
   const isNew = joins === "later";
   const volumes = (isNew ? DIRECTORIES : []).reduce(
-    (all, path) => set(all, path, EMPTY_VOLUME),
+    // The constant itself stands for a directory that does not exist, so it never enters a state.
+    (all, path) => set(all, path, { ...EMPTY_VOLUME }),
     withBootFiles(initial).hostVolumes,
   );
   let disk = nodeDisk(volumes);
