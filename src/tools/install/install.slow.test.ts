@@ -1,6 +1,6 @@
 // The installation runs in a copy of the tools. A script takes the place of npm.
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -117,15 +117,17 @@ describe("an existing installation", () => {
   test("is changed by one process at a time, unless that one has died", () => {
     haveInstalled([]);
     writeProgram("bin/npm", "echo installs >> log");
-    write(".cache/installing", String(process.pid));
-    // The other process ends as soon as this one says that it waits.
+    // The holder lets go as soon as the installation says that it waits.
     const before = `const fs = await import("node:fs");
-      console.error = (line) => line.startsWith("Waiting") && (fs.writeFileSync("log", "waits\\n"), fs.rmSync(".cache/installing"));`;
+      fs.mkdirSync(".cache");
+      const unlock = (await import("./src/disk/process-lock.ts")).tryLock(".cache/install.lock");
+      console.error = (line) => line.startsWith("Waiting") && (fs.writeFileSync("log", "waits\\n"), unlock());`;
     install({ before, body: FOR_COMMAND });
     expect(readFileSync(join(home, "log"), "utf8")).toBe("waits\ninstalls\n");
-    write(".cache/installing", String(spawnSync("true").pid));
+    writeProgram("bin/npm", "kill -9 $PPID");
+    expect(install({ body: FOR_COMMAND }).status).toBeNull();
+    writeProgram("bin/npm", "true");
     expect(install({ body: FOR_COMMAND }).stderr).toMatch(/^Installing/);
-    expect(readdirSync(join(home, ".cache"))).toEqual([]);
   });
 
   test("npm does not get the setting allow-scripts as a variable, which it would refuse", () => {
