@@ -56,6 +56,13 @@ output-files:
     ## 输出文件
 
     报告只会替换空文件或之前的报告，不会替换输入文件。成绩册等供人阅读的报告必须未经编辑才会被替换，依据是它旁边 `.workbook` 中的校验和。写往 `$GITHUB_STEP_SUMMARY` 或 `$GITHUB_OUTPUT` 的报告会追加到文件末尾。每个文件要么完整写入，要么保持原样，所以命令中断后可以重新运行。
+the-cache:
+  source: lk4s9t
+  linted: 08wg19
+  text: |-
+    ## 缓存
+
+    命令会把编译后的代码和每个实验的初始集群保存在 `kube-workbook` 目录中。该目录位于 `XDG_CACHE_HOME` 之下；没有设置时位于 `~/.cache`，macOS 上是 `~/Library/Caches`，Windows 上是 `%LOCALAPPDATA%`。缓存最多占用 200 MB，不含任何答案，可以随时删除。损坏的条目会被替换，其他用户能够进入的目录会被忽略。`WORKBOOK_CACHE=off` 可以关闭缓存。
 exit-codes:
   source: 6mqgpq
   linted: vzy76p

@@ -8,8 +8,8 @@
 
     从克隆的仓库或 Git URL 安装时，Node.js 还必须能运行 TypeScript。[官方版本](https://nodejs.org)都支持，但有些 Linux 发行版去掉了这项功能。从 tar 包安装则没有这个要求。
 from-a-clone:
-  source: i3le7a
-  linted: ro1i9w
+  source: br9eaa
+  linted: ijfb7d
   text: |-
     ## 从克隆的仓库安装
 
@@ -17,7 +17,7 @@ from-a-clone:
 
     [[1]]
 
-    装好的命令只是指向这个仓库的链接，所以不要删除仓库，更新时运行 `git pull` 即可。首次运行会下载约 30 个包，大约需要 15 秒。要阅读本书，就在仓库中运行 `npm start`。
+    装好的命令只是指向这个仓库的链接，所以不要删除仓库，更新时运行 `git pull` 即可。首次运行会下载约 30 个包。要阅读本书，就在仓库中运行 `npm start`。
 
     如果仓库属于其他用户，首次运行必须由其所有者完成。如果 npm 无权写入全局目录，可以跳过安装这一步，用 `node kube-workbook/src/cli/bin.mjs` 代替 `workbook`。
 from-a-tarball:
@@ -45,12 +45,12 @@ from-a-git-url:
 
     构建时间大多花在本书网站上，设置 `WORKBOOK_SITE=none` 可以跳过这部分，此时除 `workbook read` 外的命令都照常可用。
 on-windows:
-  source: o3qyjh
-  linted: jkwiqq
+  source: rft2pm
+  linted: 16u9kl
   text: |-
     ## 在 Windows 上
 
-    本项目还没有在真正的 Windows 或 macOS 上试过，试过哪些环境见 README 的“局限”一节。`workbook` 建议的命令已经加好了引号，适用于 cmd、PowerShell 和 Git Bash。
+    命令在 Wine 和 Linux 的 PowerShell 中测试过，但没有在真正的 Windows 或 macOS 上测试。`workbook` 建议的命令已经加好了引号，适用于 cmd、PowerShell 和 Git Bash。
 
     - 如果 PowerShell 提示禁止运行脚本，就改为输入 `npm.cmd` 和 `workbook.cmd`，或者改用 cmd。
     - 默认的编辑器是记事本，可以用 `EDITOR` 另行指定，例如 `code --wait`。
