@@ -23,9 +23,22 @@ test("every offered lab is on a page, and pages have no other labs", () => {
 });
 
 test("every retired lab is replaced by an offered lab or a current page, and no lab takes its id", () => {
-  const known = new Set([...offered, ...[...pages, ...pages.flatMap(({ merged }) => merged)].map(({ id }) => id)]);
+  const known = new Set([...offered, ...pages.map(({ id }) => id)]);
   expect(RETIRED_IDS.filter((id) => !known.has(replacementOf(id)!))).toEqual([]);
   expect(offered.filter(isRetired)).toEqual([]);
+});
+
+test.each([
+  // Readiness, although the lab was in the chapter on termination.
+  ["termination/not-ready-yet", "probes/step-aside"],
+  // Two containers and one port.
+  ["pods/steal-the-port", "pods/call-the-baker"],
+  // Routing by path.
+  ["load-balancing/tea-or-teapot", "load-balancing/host-and-path"],
+  // No lab practices this, so the chapter takes its place.
+  ["pods/one-pod-or-two", "pods"],
+])("the subject of the retired lab %s is taught in %s", (id, replacement) => {
+  expect(replacementOf(id)).toBe(replacement);
 });
 
 // competencies.test.ts requires a lab for each objective of the exams.

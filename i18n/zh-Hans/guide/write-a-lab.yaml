@@ -125,8 +125,8 @@ change-a-lab-that-is-assigned:
 
     如果学员在页面中做实验，修改检查项时还要提高 `lab.yaml` 中的 `version`。页面按这个版本号保存每个结果，不提高的话，旧的结果会显示为当前的结果。
 add-a-lab-to-the-book:
-  source: sews6b
-  linted: 87flg0
+  source: 9fv4b1
+  linted: g8qx32
   text: |-
     ## 向本书添加实验
 
@@ -157,7 +157,7 @@ add-a-lab-to-the-book:
 
     关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。它的任务最多 30 个单词，并且要有 `section`；除最后一关外，还要有标出的位置、拖动或点击。闯关系列使用所在章的 ID，包含五到八关，章节在讲完每一关所需的内容之后，用 `<Level id="CHAPTER/NAME" />` 给出这一关。为了让首页显示它，要把它加入 `src/ui/contents/subjects.ts`，按 `npm run types` 的报错补全其他位置，再构建站点并运行 `npm run previews`。
 
-    要撤下一个实验，先删除它，再把它的 ID 连同替代它的实验或页面写入 `labs/catalog/retired.json`。为了让学员仍能查看自己的作答，还要把它的标题加入 `src/features/progress/text/en/retired-titles.json`，把它的问题加入 `src/features/progress/earlier/retired-questions.json`。
+    要撤下一个实验，先删除它，再把它的 ID 连同讲授相同内容的实验写入 `labs/catalog/retired.json`；没有这样的实验，就写讲授该内容的页面。为了让学员仍能查看自己的作答，还要把它的标题加入 `src/features/progress/text/en/retired-titles.json`，把它的问题加入 `src/features/progress/earlier/retired-questions.json`。
 change-a-lab-in-the-book:
   source: 9crl33
   linted: vqz0m5
