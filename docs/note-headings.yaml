@@ -296,7 +296,7 @@
 - claim: 003-06
   english: Controllers
   chinese: 控制器
-  section: controllers#the-reconcile-loop
+  section: controllers#controllers-compare-states-not-events
   lab: controllers/loop-that-stops
   question: controllers
 
@@ -516,6 +516,6 @@
 - claim: 004-74
   english: kube-proxy
   chinese: kube-proxy 的作用
-  section: kube-proxy#iptables-mode-a-list-of-rules
+  section: kube-proxy#when-kube-proxy-stops
   lab: kube-proxy/stale-node
   question: kube-proxy

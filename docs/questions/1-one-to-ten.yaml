@@ -239,7 +239,7 @@ questions:
       - id: layer-7
         text: A **layer 7** proxy reads HTTP, so it balances each request, by round robin or least connections. It costs an extra hop, and must terminate TLS.
         question: How does a layer 7 proxy balance, and what does that cost?
-        section: load-balancing#part-3-a-server-for-each-request
+        section: load-balancing#four-layers-in-every-request
       - id: ingress
         text: An **Ingress or Gateway API controller** configures such a proxy, which routes by host and path, usually to the addresses in EndpointSlices. Or a client balances for itself, using a headless Service.
         question: What does an Ingress controller route by, and how does a proxy learn the Pods' own addresses?

@@ -86,7 +86,7 @@ const item = mapping("A question.", [], {
   asks: choice("What it takes to answer. Defaults to reason with a source, else to run.", ["recall", "reason", "run"]),
   source: text("The address of the page that gives the key."),
   experiment: text("The name of the run, or else of the function in experiments.ts that gives the key."),
-  section: text("The id of the heading under which the book explains it."),
+  section: text("The heading that has the answer: its id, or PAGE#ID on another page, or PAGE# for an opening."),
   run: {
     ...RUN_SCHEMA,
     properties: {

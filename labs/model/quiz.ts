@@ -12,7 +12,7 @@ export interface Quiz {
   readonly runs?: Readonly<Record<string, object>>;
   /** In a teacher's quiz: the runs with the author's own spellings, which are what a lock file hashes. */
   readonly writtenRuns?: Readonly<Record<string, object>>;
-  /** By question, the id of the heading under which the book explains it. */
+  /** By question, the heading that has its answer. */
   readonly sections?: Readonly<Record<string, string>>;
 }
 

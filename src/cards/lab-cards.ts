@@ -203,10 +203,10 @@ function pictureKindOf({ picture }: Lab): BenchCard["picture"] {
 }
 
 function quizCard(quiz: Quiz, words: Words, beliefs: ReadonlySet<string>): Omit<QuizCard, "hashes" | "apart"> {
-  const { chapter, items, sections = {} } = quiz;
+  const { chapter, items } = quiz;
   const runs = Object.fromEntries(
     Object.entries(quiz.runs ?? {}).map(([id, run]) => [id, { hasSituation: hasSituation(run) }]),
   );
   const misconceptions = Object.fromEntries(Object.entries(words.misconceptions).filter(([id]) => beliefs.has(id)));
-  return { chapter, items, runs, sections, words: words.quizzes[chapter] ?? {}, misconceptions };
+  return { chapter, items, runs, words: words.quizzes[chapter] ?? {}, misconceptions };
 }

@@ -92,12 +92,12 @@ typed-answers:
     - 有 `prints` 而没有 `mayChange` 时，命令连控制器管理的 Pod 也不能删除。
     - 用到未模拟功能的答案即使看似有效，也不予判定。它在页面上不算一次尝试，在评分结果中会被标出。如果第一个正确示例也用到同一功能，它仍然可以通过。
 a-quiz-in-the-book:
-  source: kw84o1
-  linted: 2baug2
+  source: 23j6pr
+  linted: 7ognvp
   text: |-
     ## 本书中的测验
 
-    `labs/chapters` 下每章的目录里还有 `misconceptions.yaml`，以及记录每个标准答案[证据](lab-reference.md#evidence)的 `quiz-evidence.json`。题目的 `section` 指定应当重读的小节，标准答案则由以下三个字段之一来证实：
+    `labs/chapters` 下每章的目录里还有 `misconceptions.yaml`，以及记录每个标准答案[证据](lab-reference.md#evidence)的 `quiz-evidence.json`。题目的 `section` 是答案所在小节的 ID，小节在别的页面时写成 `PAGE#ID`。标准答案由以下三个字段之一来证实：
 
     - `run` 是上文介绍的脚本。如果只有 `commands` 和 `matches`，就不会显示。
     - `source` 引用一份文档。

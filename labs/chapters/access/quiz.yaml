@@ -2,17 +2,20 @@ switching-context:
   source: https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/
   options: [file, everyone, objects]
   right: file
+  section: your-identity-the-kubeconfig
 
 forbidden:
   source: https://kubernetes.io/docs/concepts/security/controlling-access/
   options: [credentials, permission, network]
   right: permission
+  section: an-applications-identity-the-serviceaccount
 
 new-account:
   kind: predict-run
   options: [own, all, no]
   right: no
   misconceptions: { own: accounts-can-read-their-namespace }
+  section: an-applications-identity-the-serviceaccount
   run:
     commands:
       - kubectl create serviceaccount bot
@@ -104,17 +107,19 @@ read-only-root:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   options: [role, root, volume]
   right: volume
-  section: restrict-the-container-security-contexts
+  section: pod-security#restrict-the-container-security-contexts
 
 root-and-the-api:
   source: https://kubernetes.io/docs/concepts/security/service-accounts/
   options: [admin, account, creator]
   right: account
+  section: an-applications-identity-the-serviceaccount
 
 wrong-group:
   source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
   options: [group, one, cluster]
   right: group
+  section: grant-permissions-with-rbac
 
 read-the-refusal:
   source: https://kubernetes.io/docs/concepts/security/service-accounts/
@@ -136,6 +141,7 @@ read-the-refusal:
 wrong-subject:
   options: [subject, role, group]
   right: subject
+  section: beyond-one-namespace
   run:
     commands:
       - kubectl create namespace tools
@@ -148,6 +154,7 @@ wrong-subject:
 binding-elsewhere:
   options: [secret, scope, wait]
   right: scope
+  section: beyond-one-namespace
   run:
     commands:
       - kubectl create namespace team-a

@@ -3,6 +3,7 @@ short-mask:
   options: [routed, local, corrected]
   right: local
   misconceptions: { routed: ip-classes/default-route-wins }
+  section: when-the-mask-is-wrong
   run:
     cluster: { workers: 1 }
     commands:
@@ -18,6 +19,7 @@ no-way-back:
   options: [lost, works, dropped]
   right: lost
   misconceptions: { works: replies-retrace }
+  section: configure-a-small-network
   run:
     cluster: { workers: 1 }
     commands:
@@ -34,6 +36,7 @@ dhcp-other-link:
   options: [lease, router, own]
   right: own
   misconceptions: { lease: ip-classes/broadcast-is-world-wide }
+  section: dhcp-addresses-from-a-server
   run:
     cluster: { workers: 1 }
     commands:

@@ -4,6 +4,7 @@ authorization:
   options: [identifies, decides, rewrites]
   right: decides
   misconceptions: { identifies: authorization-authenticates, rewrites: validating-comes-first }
+  section: authorization
 
 invalid-and-over-quota:
   kind: predict-run
@@ -12,6 +13,7 @@ invalid-and-over-quota:
   options: [validation, quota, permission]
   right: validation
   misconceptions: { quota: validating-comes-first, permission: forbidden-is-always-rbac }
+  section: add-your-own-rules-with-an-admission-policy
 
 reads-and-hooks:
   kind: predict-run
@@ -20,6 +22,7 @@ reads-and-hooks:
   options: [neither, both, only-reads]
   right: only-reads
   misconceptions: { neither: admission-for-reads, both: policy-works-by-itself }
+  section: admission-webhooks
 
 hook-after-restart:
   kind: predict-run
@@ -28,6 +31,7 @@ hook-after-restart:
   options: [free, still-refused, for-a-while]
   right: still-refused
   misconceptions: { free: restart-forgets, for-a-while: restart-forgets }
+  section: admission-webhooks
 
 conflict:
   claims: [004-20, 004-32]
@@ -35,6 +39,7 @@ conflict:
   options: [again, correct, reread]
   right: reread
   misconceptions: { again: retry-unchanged, correct: conflict-is-a-bad-object }
+  section: etcd#concurrent-writes-and-resourceversion
 
 unversioned:
   kind: predict-run
@@ -43,6 +48,7 @@ unversioned:
   options: [overwritten, conflict, merged]
   right: overwritten
   misconceptions: { conflict: version-is-required, merged: put-merges }
+  section: etcd#concurrent-writes-and-resourceversion
 
 versions:
   claims: [004-17, 004-19]
@@ -50,6 +56,7 @@ versions:
   options: [one, more-than-one, none]
   right: more-than-one
   misconceptions: { one: version-per-object, none: version-per-object }
+  section: etcd#concurrent-writes-and-resourceversion
 
 watch-old:
   kind: predict-run
@@ -58,6 +65,7 @@ watch-old:
   options: [replayed, expired, silent]
   right: expired
   misconceptions: { replayed: history-is-kept, silent: gaps-are-silent }
+  section: follow-changes-with-list-and-watch
 
 alone:
   claims: [004-36, 004-37, 004-38]
@@ -65,6 +73,7 @@ alone:
   options: [runs-it, finds-endpoints, only-stores]
   right: only-stores
   misconceptions: { runs-it: starts-controllers, finds-endpoints: manages-endpoints }
+  section: storage
 
 apply-twice:
   claims: [003-05]
@@ -72,6 +81,7 @@ apply-twice:
   options: [nothing, changes, refused]
   right: nothing
   misconceptions: { changes: apply-twice-restarts, refused: conflict-is-a-bad-object }
+  section: storage
 
 kubelet-hears:
   claims: [004-11, 004-13, 004-39]
@@ -79,6 +89,7 @@ kubelet-hears:
   options: [called, watches, polls]
   right: watches
   misconceptions: { called: starts-controllers, polls: watch-forgets-at-once }
+  section: pod-creation#on-the-node
 
 codes:
   kind: match
@@ -89,6 +100,7 @@ codes:
   options: [identity, may-not, object, version, too-late]
   pairs: { unauthorized: identity, forbidden: may-not, invalid: object, conflict: version, gone: too-late }
   misconception: authorization-authenticates
+  section: the-stages-of-a-request
 
 defaults:
   claims: [004-28]
@@ -96,12 +108,14 @@ defaults:
   options: [as-sent, filled-in, refused]
   right: filled-in
   misconceptions: { as-sent: stores-what-it-gets, refused: version-is-required }
+  section: mutation-and-validation
 
 missing-field:
   kind: predict-run
   claims: [001-09]
   options: [rejected, accepted, warned]
   right: rejected
+  section: add-your-own-rules-with-an-admission-policy
   run:
     cluster: { workers: 1 }
     commands:
@@ -134,6 +148,7 @@ policy-and-deployment:
     - pods
   right: events
   source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#failed-deployment
+  section: storage
 
 two-policies:
   options:
@@ -142,6 +157,7 @@ two-policies:
     - later
   right: labeled
   source: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
+  section: add-your-own-rules-with-an-admission-policy
 
 patch-takes-over:
   kind: predict-run
@@ -150,6 +166,7 @@ patch-takes-over:
     - size
     - neither
   right: neither
+  section: crds#who-owns-which-field
   run:
     cluster:
       workers: 1

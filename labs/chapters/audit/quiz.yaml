@@ -2,11 +2,13 @@ two-names:
   source: https://kubernetes.io/docs/reference/config-api/apiserver-audit.v1/
   options: [both, release, ana]
   right: ana
+  section: follow-a-change-back
 first-rule:
   kind: predict-run
   options: [body, metadata, twice]
   right: body
   misconceptions: { metadata: specific-rule-wins }
+  section: write-an-audit-policy
   run:
     cluster: { workers: 1, kubeadm: true }
     commands:
@@ -24,10 +26,12 @@ direct-read:
   source: https://kubernetes.io/docs/concepts/security/api-server-bypass-risks/
   options: [anonymous, node, nothing]
   right: nothing
+  section: close-the-kubelet
 logs-refused:
   kind: predict-run
   options: [ca, role, expired]
   right: ca
+  section: close-the-kubelet
   run:
     cluster: { workers: 1, kubeadm: true }
     commands:
@@ -41,11 +45,13 @@ probe-refused:
   source: https://www.kubernetes.dev/resources/keps/4633/
   options: [bind, paths, threshold]
   right: paths
+  section: give-every-caller-a-name
 no-credentials:
   kind: predict-run
   options: [unauthorized, forbidden, listed]
   right: forbidden
   misconceptions: { unauthorized: credentials-are-required }
+  section: give-every-caller-a-name
   run:
     commands:
       - curl -sk https://192.168.64.2:6443/api/v1/pods | jq -r .message
@@ -55,6 +61,7 @@ last-mode:
   options: [refused, allowed, invalid]
   right: allowed
   misconceptions: { refused: rbac-refuses-first }
+  section: give-every-caller-a-name
   run:
     cluster: { workers: 1, kubeadm: true }
     commands:
@@ -68,6 +75,7 @@ issued-token:
   options: [works, unauthorized, forbidden]
   right: works
   misconceptions: { unauthorized: tokens-follow-their-requester, forbidden: tokens-follow-their-requester }
+  section: follow-a-change-back
   run:
     commands:
       - kubectl create serviceaccount deployer
@@ -83,7 +91,9 @@ missing-scale:
   source: https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/
   options: [request, metadata, nothing]
   right: metadata
+  section: write-an-audit-policy
 deleted-by-a-controller:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/
   options: [owner, token, impersonated]
   right: owner
+  section: follow-a-change-back

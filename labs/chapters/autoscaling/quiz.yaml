@@ -29,6 +29,7 @@ load-gone:
   options: [at-once, later, gradually]
   right: later
   misconceptions: { at-once: shrinks-at-once, gradually: every-change-counts }
+  section: scale-down
 
 no-requests:
   kind: predict-run
@@ -37,6 +38,7 @@ no-requests:
   options: [stays, grows, shrinks]
   right: stays
   misconceptions: { grows: use-alone-counts, shrinks: share-of-limits }
+  section: the-calculation
 
 who-measures:
   kind: predict-output
@@ -45,6 +47,7 @@ who-measures:
   options: [known, zero, unknown]
   right: unknown
   misconceptions: { known: kubelets-tell-the-hpa, zero: kubelets-tell-the-hpa }
+  section: let-it-grow
 
 daemon-set:
   claims: [002-37, 002-38]
@@ -100,6 +103,7 @@ too-large:
   options: [machine, waits, larger]
   right: waits
   misconceptions: { machine: any-machine-will-come, larger: any-machine-will-come }
+  section: more-nodes-the-cluster-autoscaler
 
 queue:
   kind: number
@@ -171,6 +175,7 @@ fresh-cluster:
   options: [none, system, no-such-type]
   right: no-such-type
   misconceptions: { none: vpa-is-built-in, system: vpa-is-built-in }
+  section: right-size-pods-the-vpa
 
 which-number:
   kind: match
@@ -180,6 +185,7 @@ which-number:
   options: [nodes, replicas, requests]
   pairs: { hpa: replicas, vpa: requests, cluster: nodes }
   misconception: every-scaler-changes-all
+  section: summary
 
 abbreviation:
   claims: [002-43]
@@ -188,6 +194,7 @@ abbreviation:
   options: [custom, cluster, container]
   right: cluster
   misconceptions: { custom: ca-is-custom-metrics, container: every-scaler-changes-all }
+  section: scale-on-other-metrics
 
 who-wakes-it:
   claims: [002-44]
@@ -195,6 +202,7 @@ who-wakes-it:
   options: [keda, hpa, service]
   right: keda
   misconceptions: { hpa: cpu-wakes-from-zero, service: cpu-wakes-from-zero }
+  section: scale-on-other-metrics
 
 at-the-ceiling:
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
@@ -239,6 +247,7 @@ tiny-request:
 helper-without-request:
   options: [limit, request, metrics]
   right: request
+  section: autoscaling#the-calculation
   run:
     cluster: { workers: 1, addOns: [metrics-server] }
     commands:

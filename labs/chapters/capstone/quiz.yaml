@@ -3,6 +3,7 @@ root-image:
   options: [refused, switched, warned]
   right: refused
   misconceptions: { switched: non-root-chooses-a-user }
+  section: checklist
   run:
     cluster: { workers: 1 }
     commands:
@@ -17,6 +18,7 @@ no-request:
   options: [node, zero, unknown]
   right: unknown
   misconceptions: { node: utilization-is-of-the-node }
+  section: let-it-grow
   run:
     cluster: { workers: 1, addOns: [metrics-server] }
     commands:
@@ -31,6 +33,7 @@ apply-in-a-storm:
   options: [four, two, six]
   right: two
   misconceptions: { four: autoscaler-locks-the-count }
+  section: let-it-grow
   run:
     cluster: { workers: 1, addOns: [metrics-server] }
     commands:
@@ -48,6 +51,7 @@ dead-node:
   options: [none, one, both]
   right: none
   misconceptions: { one: failover-is-immediate, both: failover-is-immediate }
+  section: lose-a-node
   run:
     cluster: { workers: 2 }
     commands:
@@ -65,40 +69,48 @@ copy-all:
   source: https://github.com/opencontainers/image-spec/blob/main/layer.md
   options: [nobody, root, pullers]
   right: pullers
+  section: images#ship-only-what-the-application-needs
 
 lost-at-the-end:
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
   options: [budget, delay, liveness]
   right: delay
+  section: checklist
 
 read-only:
   source: https://kubernetes.io/docs/concepts/storage/volumes/
   options: [volume, root, capability]
   right: volume
+  section: pod-security#restrict-the-container-security-contexts
 
 replies:
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
   options: [no, dns, yes]
   right: yes
+  section: isolation#restrict-egress-and-remember-dns
 
 bottom-up:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
   options: [host, pods, dns]
   right: pods
+  section: troubleshooting
 
 token:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
   options: [intruder, restricted, pull]
   right: intruder
+  section: pod-security#read-only
 
 review-ports:
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
   options: [visitors, port, namespace]
   right: namespace
+  section: isolation#allow-a-specific-client
 
 review-budget:
   options: [idle, shrink, maximum]
   right: idle
+  section: lose-a-node
   run:
     cluster: { workers: 1 }
     commands:
@@ -115,6 +127,7 @@ review-budget:
 review-probes:
   options: [pause, delay, ready]
   right: ready
+  section: checklist
   run:
     cluster: { workers: 1 }
     commands:

@@ -5,6 +5,7 @@ authorities:
   unit: count
   right: 3
   misconceptions: [[1, one-authority], [5, one-for-all]]
+  section: the-certificates-of-a-cluster
 
 signer:
   claims: [001-61, 001-62]
@@ -18,6 +19,7 @@ signer:
       options: [kubernetes, etcd-ca, front-proxy-ca]
       right: kubernetes
       misconceptions: { etcd-ca: one-for-all, front-proxy-ca: one-for-all }
+  section: etcd-ca
 
 between-servers:
   claims: [001-63]
@@ -25,6 +27,7 @@ between-servers:
   options: [pair, none, front-proxy]
   right: none
   misconceptions: { pair: servers-talk, front-proxy: servers-talk }
+  section: service-account-keys
 
 kubelet-name:
   claims: [001-64]
@@ -32,6 +35,7 @@ kubelet-name:
   options: [node, admin, account]
   right: node
   misconceptions: { admin: everybody-is-admin, account: kubelet-has-an-account }
+  section: cluster-ca
 
 probe:
   claims: [001-65]
@@ -47,6 +51,7 @@ in-a-pod:
   options: [certificate, token, kubeconfig]
   right: token
   misconceptions: { certificate: node-trusts-pod, kubeconfig: everybody-is-admin }
+  section: service-account-keys
 
 whose-fault:
   kind: predict-output
@@ -61,6 +66,7 @@ whose-fault:
       options: [x509, login, forbidden]
       right: x509
       misconceptions: { login: one-for-all, forbidden: everybody-is-admin }
+  section: read-the-error
 
 scheduler-state:
   kind: predict-run
@@ -69,6 +75,7 @@ scheduler-state:
   options: [running, crashes, works]
   right: running
   misconceptions: { crashes: expired-means-dead, works: files-are-enough }
+  section: read-the-error
 
 still-old:
   kind: predict-run
@@ -77,6 +84,7 @@ still-old:
   options: [reads, keeps, dies]
   right: keeps
   misconceptions: { reads: files-are-enough, dies: expired-means-dead }
+  section: renew-and-replace-certificates
 
 deleted-pod:
   kind: predict-run
@@ -85,6 +93,7 @@ deleted-pod:
   options: [restarted, gone, same]
   right: same
   misconceptions: { restarted: deleting-restarts, gone: deleting-restarts }
+  section: renew-and-replace-certificates
 
 new-address:
   claims: [001-60]
@@ -92,6 +101,7 @@ new-address:
   options: [renew, restart, again]
   right: again
   misconceptions: { renew: renewing-repairs, restart: files-are-enough }
+  section: when-the-names-are-wrong
 
 kubelet-renewal:
   claims: [001-64]
@@ -99,6 +109,7 @@ kubelet-renewal:
   options: [kubeadm, nobody, itself]
   right: itself
   misconceptions: { kubeadm: renew-all-is-all, nobody: token-stays }
+  section: how-a-new-node-gets-its-certificate
 
 token-deleted:
   kind: predict-run
@@ -107,6 +118,7 @@ token-deleted:
   options: [goes, asks, stays]
   right: stays
   misconceptions: { goes: token-stays, asks: node-before-certificate }
+  section: how-a-new-node-gets-its-certificate
 
 service-account-key:
   claims: [001-60]
@@ -115,3 +127,4 @@ service-account-key:
   options: [tokens, serving, pods]
   right: tokens
   misconceptions: { serving: one-for-all, pods: node-trusts-pod }
+  section: service-account-keys

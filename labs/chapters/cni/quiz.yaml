@@ -40,6 +40,7 @@ operations:
   options: [add, resolve, gc, balance, check]
   right: [add, gc, check]
   misconceptions: { resolve: plugins-do-names, balance: plugins-do-names }
+  section: call-a-plugin-yourself
 
 order:
   kind: order
@@ -48,6 +49,7 @@ order:
   steps: [container, portmap, bridge, host-local]
   before: [[bridge, host-local], [host-local, portmap], [portmap, container]]
   misconception: plugins-stand-alone
+  section: chain
 
 who-assigns:
   claims: [000-87]
@@ -55,6 +57,7 @@ who-assigns:
   options: [bridge, server, host-local]
   right: host-local
   misconceptions: { bridge: bridge-gives-addresses, server: bridge-gives-addresses }
+  section: read-the-configuration
 
 who-calls:
   claims: [003-11]
@@ -62,6 +65,7 @@ who-calls:
   options: [containerd, kubelet, proxy]
   right: containerd
   misconceptions: { kubelet: kubelet-calls, proxy: kubelet-calls }
+  section: who-calls-whom
 
 first-file:
   kind: predict-run
@@ -86,6 +90,7 @@ broken-file:
   options: [not-ready, next, known]
   right: not-ready
   misconceptions: { next: next-file-helps, known: next-file-helps }
+  section: read-the-configuration
   run:
     steps: ["ssh worker-1 'echo { > /etc/cni/net.d/05-pods.conflist'", sleep 20, kubectl get nodes]
     marks: [NotReady]
@@ -128,6 +133,7 @@ past-the-node:
   options: [both, other-machine, node]
   right: other-machine
   misconceptions: { both: macvlan-reaches-its-node, node: macvlan-reaches-its-node }
+  section: six-plugins-that-provide-an-interface
 
 bandwidth:
   claims: [001-30]
@@ -135,6 +141,7 @@ bandwidth:
   options: [cgroup, traffic-control, proxy]
   right: traffic-control
   misconceptions: { cgroup: cgroup-limits-bandwidth, proxy: cgroup-limits-bandwidth }
+  section: call-a-plugin-yourself
 
 names:
   claims: [003-189, 003-190]
@@ -143,6 +150,7 @@ names:
   options: [cluster-dns, plugin, kubelet]
   right: cluster-dns
   misconceptions: { plugin: plugins-do-names, kubelet: plugins-do-names }
+  section: service-discovery#coredns-and-the-corefile
 
 flannel-backend:
   source: https://github.com/flannel-io/flannel/blob/04e17d4b81ca/Documentation/backends.md
@@ -155,13 +163,14 @@ flannel-agent:
   source: https://github.com/flannel-io/flannel/blob/317b7d199e3f/Documentation/troubleshooting.md
   options: [agent, proxy, scheduler]
   right: agent
-  section: calico-and-cilium
+  section: install-a-network-add-on-flannel
 
 choose-add-on:
   source: https://docs.tigera.io/calico/latest/networking/configuring/vxlan-ipip
   options: [masquerade, bgp, host-gw]
   right: bgp
   misconceptions: { host-gw: every-machine-knows-the-range }
+  section: calico-and-cilium
 
 missing-route:
   source: https://kubernetes.io/docs/concepts/cluster-administration/networking/
@@ -223,6 +232,7 @@ plugin-deleted:
 no-default-route:
   options: [pod, node, bridge]
   right: pod
+  section: what-has-to-happen-for-each-pod
   run:
     cluster: { workers: 2 }
     setup:

@@ -5,7 +5,7 @@ control-plane-down:
   options: [stopped, answered, unwatched]
   right: answered
   misconceptions: { stopped: control-plane-keeps-pods-alive, unwatched: controllers-restart-containers }
-  section: what-keeps-working
+  section: static-pods
   run:
     files: &probed
       pod.yaml: |
@@ -102,6 +102,7 @@ proxies-dead:
   options: [lost, answered, one-node]
   right: answered
   misconceptions: { lost: proxy-is-the-network, one-node: proxy-carries-traffic }
+  section: kube-proxy#when-kube-proxy-stops
 
 bare-pod:
   claims: [000-10]
@@ -128,7 +129,7 @@ kubelets-dead:
   options: [restarted, replaced, hangs-on]
   right: hangs-on
   misconceptions: { restarted: controllers-restart-containers, replaced: control-plane-keeps-pods-alive }
-  section: kubelet
+  section: what-it-delegates
   run:
     files: *probed
     setup: [kubectl apply -f pod.yaml, sleep 10, { stop: [worker-1/kubelet] }, *hang]
@@ -142,6 +143,7 @@ logs:
   options: [both, only-get, neither]
   right: only-get
   misconceptions: { both: api-server-calls-nobody, neither: scheduler-calls-nodes }
+  section: what-keeps-working
 
 scale-apart:
   claims: [004-11]
@@ -149,6 +151,7 @@ scale-apart:
   options: [ready, pending, late]
   right: ready
   misconceptions: { pending: controllers-talk-to-each-other, late: api-server-pushes }
+  section: the-control-plane-and-the-nodes
 
 leases:
   kind: number
@@ -158,6 +161,7 @@ leases:
   right: 60
   tolerance: 2
   misconceptions: [[10, status-every-time], [600, status-every-time]]
+  section: kubelet
 
 watch-direction:
   claims: [004-13]
@@ -165,6 +169,7 @@ watch-direction:
   options: [to-api, from-api, to-etcd]
   right: to-api
   misconceptions: { from-api: api-server-pushes, to-etcd: proxy-polls-etcd }
+  section: the-control-plane-and-the-nodes
 
 cloud-balancer:
   claims: [000-10, 004-02]
@@ -173,6 +178,7 @@ cloud-balancer:
   options: [kube-proxy, api-server, cloud-controller-manager]
   right: cloud-controller-manager
   misconceptions: { kube-proxy: proxy-is-the-network, api-server: api-server-pushes }
+  section: in-and-out#who-creates-the-load-balancer
 
 component-statuses:
   claims: [004-14]
@@ -181,6 +187,7 @@ component-statuses:
   options: [fine, deprecated, gone]
   right: deprecated
   misconceptions: { fine: componentstatuses-is-health, gone: componentstatuses-is-health }
+  section: troubleshooting
 
 jobs:
   kind: match
@@ -190,6 +197,7 @@ jobs:
   options: [door, memory, place, run, rules]
   pairs: { api-server: door, etcd: memory, scheduler: place, kubelet: run, kube-proxy: rules }
   misconception: scheduler-calls-nodes
+  section: the-control-plane-and-the-nodes
 
 by-hand:
   claims: [000-08]
@@ -197,11 +205,13 @@ by-hand:
   options: [refused, same, other]
   right: same
   misconceptions: { refused: kubectl-is-special, other: kubectl-is-special }
+  section: follow-one-deployment
 
 mirror-deleted:
   source: https://kubernetes.io/docs/concepts/workloads/pods/static-pods/
   options: [keeps-running, stops, moves]
   right: keeps-running
+  section: pod-creation#static-pods
 
 stuck-scale:
   source: https://kubernetes.io/docs/concepts/overview/components/
@@ -218,6 +228,7 @@ assigned-but-pending:
   source: https://kubernetes.io/docs/concepts/overview/components/
   options: [scheduler, proxy, kubelet]
   right: kubelet
+  section: find-the-missing-step
 
 one-node-is-stale:
   options: [dns, proxy, kubelet]

@@ -4,6 +4,7 @@ read-only-mount:
   options: [none, own, node]
   right: node
   misconceptions: { none: read-only-is-harmless }
+  section: the-node
   run:
     cluster: &cluster { nodes: [{ name: worker-1, images: all }] }
     commands:
@@ -20,6 +21,7 @@ read-only-mount:
 read-the-status:
   options: [privileged, plain, hardened]
   right: plain
+  section: the-kernel
   run:
     cluster: *cluster
     commands:
@@ -31,6 +33,7 @@ privileged-with-profile:
   kind: predict-run
   options: [filtered, rejected, unfiltered]
   right: unfiltered
+  section: the-node
   run:
     cluster: *cluster
     commands:
@@ -43,6 +46,7 @@ label-after-the-pod:
   options: [evicted, stays, refused]
   right: stays
   misconceptions: { evicted: admission-removes-pods }
+  section: keep-the-openings-closed
   run:
     cluster: *cluster
     commands:
@@ -56,15 +60,18 @@ kubelet-replies:
   source: https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/
   options: [policy, kubelet, api]
   right: kubelet
+  section: the-network
 still-admitted:
   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
   options: [path, token, root]
   right: token
+  section: keep-the-openings-closed
 group-binding:
   kind: predict-run
   options: [both, own, group]
   right: both
   misconceptions: { own: only-named-bindings-count }
+  section: the-token
   run:
     cluster: *cluster
     commands:
@@ -80,6 +87,7 @@ edited-profile:
   options: [succeeds, refused, killed]
   right: succeeds
   misconceptions: { refused: profiles-are-reloaded }
+  section: seccomp
   run:
     cluster: *cluster
     commands:
@@ -98,6 +106,7 @@ rejected-template:
   kind: predict-run
   options: [deployment, pods, pending]
   right: pods
+  section: pod-security#limit-privileges-pod-security
   run:
     cluster: *cluster
     commands:
@@ -110,3 +119,4 @@ stolen-token:
   source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
   options: [binding, policy, level]
   right: binding
+  section: the-token

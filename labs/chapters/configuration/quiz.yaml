@@ -21,6 +21,7 @@ file-after-change:
   kind: predict-run
   options: [new, old, missing]
   right: new
+  section: use-them-as-files
   run:
     cluster: { addOns: [local-path-provisioner] }
     commands:
@@ -84,6 +85,7 @@ read-a-secret:
   options: [key, decode, hash]
   right: decode
   misconceptions: { key: secrets-are-encrypted }
+  section: keep-passwords-in-a-secret
   run:
     cluster: { addOns: [local-path-provisioner] }
     commands:
@@ -96,6 +98,7 @@ empty-dir-restart:
   options: [kept, emptied, image]
   right: kept
   misconceptions: { emptied: restart-empties-the-volume }
+  section: pods#what-a-restart-keeps
   run:
     cluster: { addOns: [local-path-provisioner] }
     commands:
@@ -133,6 +136,7 @@ delete-the-claim:
   options: [kept, refused, deleted]
   right: deleted
   misconceptions: { kept: persistent-means-permanent }
+  section: storage#when-the-claim-is-deleted
   run:
     cluster: { addOns: [local-path-provisioner] }
     commands:
@@ -177,21 +181,25 @@ pod-names-what:
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
   options: [volume, claim, class]
   right: claim
+  section: storage#request-persistent-storage
 
 pending-claim:
   source: https://kubernetes.io/docs/concepts/storage/storage-classes/
   options: [pod, volume, size]
   right: pod
+  section: storage#where-a-volume-comes-from
 
 read-write-once:
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
   options: [write, pod, node]
   right: node
+  section: storage#who-can-use-it-at-the-same-time
 
 scratch-space:
   source: https://kubernetes.io/docs/concepts/storage/volumes/
   options: [config, empty, claim]
   right: empty
+  section: pods#volumes-are-shared-by-choice
 
 hidden-directory:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/
@@ -234,11 +242,13 @@ read-the-key:
   source: https://kubernetes.io/docs/concepts/configuration/secret/
   options: [key, name, value]
   right: key
+  section: use-them-as-environment-variables
 
 plain-data:
   source: https://kubernetes.io/docs/concepts/configuration/secret/
   options: [quotes, spec, string]
   right: string
+  section: keep-passwords-in-a-secret
 
 undo-a-setting:
   kind: predict-run
@@ -263,6 +273,7 @@ replicas-disagree:
   source: https://kubernetes.io/docs/concepts/configuration/configmap/
   options: [edited, slow, default]
   right: edited
+  section: make-a-change-take-effect
 
 own-address:
   source: https://kubernetes.io/docs/concepts/workloads/pods/downward-api/

@@ -5,6 +5,7 @@ fresh:
   options: [eth0, down, up]
   right: down
   misconceptions: { eth0: new-has-eth0, up: new-has-eth0 }
+  section: containers#create-namespaces
 
 inherited:
   claims: [003-29, 003-179]
@@ -12,6 +13,7 @@ inherited:
   options: [parent, machine, fresh]
   right: parent
   misconceptions: { machine: made-is-entered, fresh: made-is-entered }
+  section: a-network-namespace-is-a-private-network-stack
 
 listed:
   kind: predict-output
@@ -36,6 +38,7 @@ moved:
   options: [missing, shown, marked]
   right: missing
   misconceptions: { shown: device-everywhere, marked: device-everywhere }
+  section: a-network-namespace-is-a-private-network-stack
 
 other-localhost:
   kind: predict-run
@@ -44,6 +47,7 @@ other-localhost:
   options: [answered, refused, silent]
   right: refused
   misconceptions: { answered: one-localhost, silent: localhost-leaves }
+  section: a-network-namespace-is-a-private-network-stack
 
 own-address:
   claims: [000-45, 000-86, 001-75]
@@ -61,6 +65,7 @@ port-clash:
   misconceptions:
     both-run: pods/containers-have-their-own-ip
     takes-turns: pods/containers-have-their-own-ip
+  section: a-network-namespace-is-a-private-network-stack
 
 count:
   kind: number
@@ -79,6 +84,7 @@ count:
       unit: count
       right: 3
       misconceptions: [[4, made-is-entered], [2, list-is-complete]]
+  section: a-network-namespace-is-a-private-network-stack
 
 holder:
   claims: [003-30, 003-32]
@@ -86,6 +92,7 @@ holder:
   options: [first, kubelet, pause]
   right: pause
   misconceptions: { first: sandbox-is-pod, kubelet: needs-a-process }
+  section: pods#the-sandbox-holds-the-pod-together
 
 sandbox-address:
   kind: predict-run
@@ -94,6 +101,7 @@ sandbox-address:
   options: [same, new, none]
   right: new
   misconceptions: { same: address-of-object, none: sandbox-is-pod }
+  section: pods#the-sandbox-holds-the-pod-together
 
 files:
   kind: predict-run
@@ -102,3 +110,4 @@ files:
   options: [kept, lost, hidden]
   right: kept
   misconceptions: { lost: files-die-with-container, hidden: files-die-with-container }
+  section: pods#what-a-restart-keeps

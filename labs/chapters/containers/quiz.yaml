@@ -5,6 +5,7 @@ kernels:
   options: [own, same]
   right: same
   misconceptions: { own: container-is-a-machine }
+  section: one-kernel-for-all
 
 controllers:
   claims: [001-30]
@@ -23,6 +24,7 @@ without-limits:
   options: [all, requested, half]
   right: all
   misconceptions: { requested: requests-are-caps, half: everybody-gets-the-same }
+  section: cpu-is-divided-and-throttled
 
 share:
   kind: number
@@ -44,6 +46,7 @@ share:
       right: 80
       tolerance: 1
       misconceptions: [[40, requests-are-caps], [50, everybody-gets-the-same]]
+  section: cpu-is-divided-and-throttled
 
 over-limit:
   kind: predict-run
@@ -52,6 +55,7 @@ over-limit:
   options: [slowed, swapped, killed]
   right: killed
   misconceptions: { slowed: memory-is-throttled, swapped: memory-is-throttled }
+  section: cgroups-how-much-a-process-can-use
 
 shared-in-a-pod:
   kind: multiple
@@ -60,6 +64,7 @@ shared-in-a-pod:
   options: [net, pid, ipc, mnt, uts]
   right: [net, ipc, uts]
   misconceptions: { pid: pods/pid-is-shared, mnt: pods/volumes-are-everywhere }
+  section: namespaces-what-a-process-sees
 
 new-mounts:
   kind: predict-output
@@ -68,6 +73,7 @@ new-mounts:
   options: [copy, empty, refused]
   right: copy
   misconceptions: { empty: new-is-empty, refused: no-walls }
+  section: the-root-file-system
 
 sandbox:
   claims: [001-22]
@@ -75,6 +81,7 @@ sandbox:
   options: [runs-on, moves, falls]
   right: falls
   misconceptions: { runs-on: sandbox-survives, moves: scheduler/moves-pods }
+  section: one-kernel-for-all
 
 docker-images:
   claims: [001-05, 003-14, 004-05]
@@ -82,6 +89,7 @@ docker-images:
   options: [runs, refused, converted]
   right: runs
   misconceptions: { refused: components/docker-runs-containers, converted: components/docker-runs-containers }
+  section: images#from-a-dockerfile-to-a-pod
 
 first-version:
   kind: predict-run
@@ -90,6 +98,7 @@ first-version:
   options: [starts, refuses, no-limits]
   right: refuses
   misconceptions: { starts: any-cgroups-will-do, no-limits: any-cgroups-will-do }
+  section: cgroups-how-much-a-process-can-use
 
 misprint:
   claims: [001-26]
@@ -98,6 +107,7 @@ misprint:
   options: [command-line, container, namespace]
   right: namespace
   misconceptions: { command-line: no-walls, container: container-is-a-machine }
+  section: namespaces-what-a-process-sees
 
 who-does-what:
   kind: match
@@ -112,6 +122,7 @@ who-does-what:
     own-kernel: sandbox
     two-programs: pod
   misconception: container-is-a-machine
+  section: a-container-is-a-process
 
 enter-one:
   options:
@@ -120,6 +131,7 @@ enter-one:
     - pause
   right: node
   source: https://man7.org/linux/man-pages/man1/nsenter.1.html
+  section: nsenter
 
 changed-file:
   options:
@@ -128,6 +140,7 @@ changed-file:
     - four
   right: two
   source: https://docs.kernel.org/filesystems/overlayfs.html
+  section: the-root-file-system
 
 reported-memory:
   options:
@@ -136,3 +149,4 @@ reported-memory:
     - grows
   right: killed
   source: https://docs.kernel.org/admin-guide/cgroup-v2.html
+  section: cgroups-how-much-a-process-can-use

@@ -5,6 +5,7 @@ what-rolls-out:
   options: [replicas, strategy, image]
   right: image
   misconceptions: { replicas: every-change-rolls-out, strategy: every-change-rolls-out }
+  section: deployments#release-a-new-version
 
 most:
   kind: number
@@ -23,6 +24,7 @@ most:
       unit: count
       right: 9
       misconceptions: [[8, surge-and-unavailable-round-alike]]
+  section: deployments#release-a-new-version
 
 fewest:
   kind: number
@@ -41,6 +43,7 @@ fewest:
       unit: count
       right: 6
       misconceptions: [[5, surge-and-unavailable-round-alike]]
+  section: deployments#release-a-new-version
 
 scaled-set:
   kind: predict-run
@@ -49,6 +52,7 @@ scaled-set:
   options: [stays, put-back, rolls]
   right: put-back
   misconceptions: { stays: deployment-counts-pods, rolls: every-change-rolls-out }
+  section: built-in-controllers
 
 bare-pod:
   claims: [000-49, 004-53]
@@ -56,6 +60,7 @@ bare-pod:
   options: [gone, again, restarted]
   right: gone
   misconceptions: { again: replication-controller-is-current, restarted: controllers/same-pod-again }
+  section: first-steps#summary
 
 who-places:
   claims: [004-56]
@@ -81,6 +86,7 @@ pods-of-a-job:
       unit: count
       right: 4
       misconceptions: [[3, backoff-limit-counts-pods]]
+  section: jobs#when-it-fails
 
 claims-stay:
   kind: predict-run
@@ -124,6 +130,7 @@ load-balancer:
   options: [address, pending, refused]
   right: pending
   misconceptions: { address: every-cluster-has-load-balancers, refused: every-cluster-has-load-balancers }
+  section: services#reach-a-service-from-outside
 
 endpoints:
   kind: predict-output
@@ -140,6 +147,7 @@ unknown-finalizer:
   options: [waits, gone, refused]
   right: waits
   misconceptions: { gone: terminating-means-working, refused: finalizers-are-bureaucracy }
+  section: finalizers-why-a-deletion-waits
 
 volume:
   kind: number
@@ -165,6 +173,7 @@ orphans:
   options: [deleted, stopped, run-on]
   right: run-on
   misconceptions: { deleted: owners-take-all-with-them, stopped: terminating-means-working }
+  section: controllers-that-clean-up
 
 waiting-claim:
   claims: [004-66]
@@ -173,6 +182,7 @@ waiting-claim:
   options: [for-ever, for-a-pod, for-the-scheduler]
   right: for-a-pod
   misconceptions: { for-ever: claims-bind-at-once, for-the-scheduler: scheduler-binds-volumes }
+  section: storage#where-a-volume-comes-from
 
 who-writes:
   kind: match
@@ -182,3 +192,4 @@ who-writes:
   options: [replicasets, jobs, claims, slices, taints]
   pairs: { deployment: replicasets, cron-job: jobs, stateful-set: claims, service: slices, node: taints }
   misconception: deployment-counts-pods
+  section: built-in-controllers

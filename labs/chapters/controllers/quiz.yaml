@@ -4,6 +4,7 @@ desired:
   options: [controller, user, scheduler]
   right: user
   misconceptions: { controller: controller-defines-desired, scheduler: controller-chooses-node }
+  section: controllers-compare-states-not-events
 
 reaction:
   kind: predict-run
@@ -12,6 +13,7 @@ reaction:
   options: [at-once, next-period, kubelet-first]
   right: at-once
   misconceptions: { next-period: polls, kubelet-first: they-call-each-other }
+  section: follow-changes-with-list-and-watch
 
 equal:
   claims: [002-83, 003-08]
@@ -19,6 +21,7 @@ equal:
   options: [returns, asks-on, waits]
   right: waits
   misconceptions: { returns: loop-ends-when-equal, asks-on: busy-while-nothing-happens }
+  section: controllers-compare-states-not-events
 
 drift:
   kind: predict-run
@@ -27,6 +30,7 @@ drift:
   options: [repaired, first-only, not-repaired]
   right: repaired
   misconceptions: { first-only: loop-ends-when-equal, not-repaired: events-are-lost-for-good }
+  section: controllers-compare-states-not-events
 
 created-after-return:
   kind: number
@@ -45,6 +49,7 @@ created-after-return:
       unit: count
       right: 4
       misconceptions: [[6, replays-events], [0, events-are-lost-for-good]]
+  section: controllers-compare-states-not-events
 
 two-managers:
   claims: [000-10]
@@ -53,6 +58,7 @@ two-managers:
   options: [both, lease-holder, by-turns]
   right: lease-holder
   misconceptions: { both: one-controller-does-all, by-turns: polls }
+  section: leader-election
 
 unfitting-node:
   kind: predict-run
@@ -61,6 +67,7 @@ unfitting-node:
   options: [moved, replaced, stays]
   right: stays
   misconceptions: { moved: controller-moves-pods, replaced: controller-chooses-node }
+  section: scheduling-methods#node-affinity
 
 orphan:
   kind: predict-run
@@ -69,6 +76,7 @@ orphan:
   options: [deleted, released, still-owned]
   right: released
   misconceptions: { deleted: orphan-is-deleted, still-owned: owner-for-life }
+  section: owners
 
 stray:
   claims: [004-54]
@@ -76,6 +84,7 @@ stray:
   options: [one-deleted, four, refused]
   right: one-deleted
   misconceptions: { four: strays-do-not-count, refused: controller-defines-desired }
+  section: owners
 
 same-pod:
   claims: [002-84]
@@ -83,6 +92,7 @@ same-pod:
   options: [same, new-name, restarted]
   right: new-name
   misconceptions: { same: same-pod-again, restarted: controller-writes-status-of-pods }
+  section: deployments#lost-pods-are-replaced
 
 deployment-alone:
   kind: predict-run
@@ -91,6 +101,7 @@ deployment-alone:
   options: [pods, nothing, only-a-set]
   right: only-a-set
   misconceptions: { pods: deployment-makes-pods, nothing: one-controller-does-all }
+  section: built-in-controllers
 
 second-apply:
   claims: [002-80, 003-10]
@@ -98,6 +109,7 @@ second-apply:
   options: [refused, overwrites, merged]
   right: refused
   misconceptions: { overwrites: apply-overwrites, merged: first-writer-owns }
+  section: crds#who-owns-which-field
 
 who-writes:
   kind: match
@@ -112,3 +124,4 @@ who-writes:
     replica-set: deployment-controller
     pods: replicaset-controller
   misconception: deployment-makes-pods
+  section: pod-creation#created-and-bound

@@ -5,6 +5,7 @@ alone:
   options: [something, warned, nothing]
   right: nothing
   misconceptions: { something: definition-has-behaviour, warned: definition-has-behaviour }
+  section: write-the-controller
 
 name:
   claims: [001-41]
@@ -12,6 +13,7 @@ name:
   options: [refused, taken, renamed]
   right: refused
   misconceptions: { taken: any-name-will-do, renamed: any-name-will-do }
+  section: three-parts
 
 no-schema:
   kind: predict-run
@@ -20,6 +22,7 @@ no-schema:
   options: [taken, refused, learned]
   right: refused
   misconceptions: { taken: schema-is-optional, learned: schema-is-optional }
+  section: the-schema-protects-your-data
 
 one-file:
   kind: predict-run
@@ -28,6 +31,7 @@ one-file:
   options: [created, later, refused]
   right: refused
   misconceptions: { created: kind-exists-at-once, later: objects-wait-for-their-kind }
+  section: install-in-the-right-order
 
 colour:
   kind: predict-run
@@ -36,6 +40,7 @@ colour:
   options: [kept, dropped, hidden]
   right: dropped
   misconceptions: { kept: unknown-fields-are-kept, hidden: unknown-fields-are-kept }
+  section: the-schema-protects-your-data
 
 two-storages:
   claims: [001-43]
@@ -43,6 +48,7 @@ two-storages:
   options: [taken, refused, first]
   right: refused
   misconceptions: { taken: every-version-is-stored, first: every-version-is-stored }
+  section: change-the-api-without-losing-data
 
 renamed:
   kind: predict-run
@@ -51,6 +57,7 @@ renamed:
   options: [lost, kept, translated]
   right: kept
   misconceptions: { lost: changing-rewrites, translated: versions-are-translated }
+  section: change-the-api-without-losing-data
 
 deleted:
   kind: predict-run
@@ -59,6 +66,7 @@ deleted:
   options: [kept, gone, refused]
   right: gone
   misconceptions: { kept: objects-outlive-definition, refused: objects-outlive-definition }
+  section: deleting-a-crd-deletes-its-objects
 
 rights:
   kind: predict-output
@@ -67,6 +75,7 @@ rights:
   options: [yes, no, error]
   right: no
   misconceptions: { yes: controllers-may-everything, error: objects-wait-for-their-kind }
+  section: write-the-controller
 
 once:
   claims: [002-85]
@@ -74,6 +83,7 @@ once:
   options: [follows, new, stays]
   right: stays
   misconceptions: { follows: reconcile-runs-once, new: definition-has-behaviour }
+  section: write-the-controller
 
 from-2019:
   claims: [001-40]
@@ -81,6 +91,7 @@ from-2019:
   options: [refused, taken, converted]
   right: refused
   misconceptions: { taken: old-versions-stay, converted: old-versions-stay }
+  section: install#removed-apis
 
 names:
   kind: match
@@ -90,6 +101,7 @@ names:
   options: [url, namespace, manifest, fingers]
   pairs: { kind: manifest, plural: url, short: fingers, scope: namespace }
   misconception: indentation-is-all
+  section: three-parts
 
 operator-stopped:
   options:
@@ -98,6 +110,7 @@ operator-stopped:
     - removed
   right: replaced
   source: https://kubernetes.io/docs/concepts/extend-kubernetes/operator/
+  section: write-the-controller
 
 status-permission:
   options:
@@ -106,6 +119,7 @@ status-permission:
     - deployment
   right: resource
   source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources
+  section: write-the-controller
 
 object-first:
   options:
@@ -114,3 +128,4 @@ object-first:
     - again
   right: start
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes
+  section: write-the-controller

@@ -4,6 +4,7 @@ one-client:
   options: [turns, same, ports]
   right: same
   misconceptions: { turns: ecmp-takes-turns, ports: load-balancing/routers-read-ports }
+  section: lvs#bgp
   run:
     cluster: { workers: 1 }
     commands:
@@ -20,6 +21,7 @@ static-route:
   options: [both, healthy, gone]
   right: both
   misconceptions: { healthy: routers-check-health, gone: routers-check-health }
+  section: lvs#bgp
   run:
     cluster: { workers: 1 }
     commands:
@@ -36,6 +38,7 @@ hold-time:
   options: [at-once, longer, shorter]
   right: shorter
   misconceptions: { at-once: bgp-is-instant }
+  section: lvs#bgp
   run:
     cluster: { workers: 1 }
     commands:
@@ -55,6 +58,7 @@ still-announced:
   options: [withdraws, continues, retries]
   right: continues
   misconceptions: { withdraws: bgp-checks-the-service, retries: routers-check-health }
+  section: lvs#bgp
   run:
     cluster: { workers: 1 }
     commands:
@@ -72,6 +76,7 @@ bond-speed:
   options: [one, both, half]
   right: one
   misconceptions: { both: ecmp-takes-turns }
+  section: bond-two-links
 
 bond-policy:
   claims: [000-67]
@@ -79,11 +84,13 @@ bond-policy:
   options: [standby, macs, ports]
   right: macs
   misconceptions: { ports: load-balancing/frames-come-from-afar }
+  section: bond-two-links
 
 vlans:
   source: https://www.rfc-editor.org/rfc/rfc5517
   options: [nothing, nat, router]
   right: router
+  section: the-path-through-a-data-center
 
 same-rack:
   claims: [000-61]
@@ -91,6 +98,7 @@ same-rack:
   options: [tor, core, none]
   right: tor
   misconceptions: { core: load-balancing/all-through-the-core }
+  section: lvs#the-path-through-a-data-center
 
 shared-vip:
   source: https://metallb.universe.tf/concepts/bgp/
@@ -103,6 +111,7 @@ shared-vip:
 not-announced:
   options: [pool, rules, announcement]
   right: announcement
+  section: layer-2-mode
   run:
     cluster: { workers: 1 }
     commands:
@@ -119,10 +128,12 @@ one-busy-node:
   options: [one, pods, all]
   right: one
   source: https://metallb.universe.tf/concepts/layer2/
+  section: layer-2-mode
 
 stale-cache:
   options: [dns, mac, pod]
   right: mac
+  section: layer-2-mode
   run:
     cluster: { workers: 1 }
     commands:
@@ -137,8 +148,10 @@ rehash:
   options: [hold, leader, hash]
   right: hash
   source: https://metallb.universe.tf/concepts/bgp/
+  section: lvs#bgp
 
 local-announcers:
   options: [two, four, five]
   right: two
   source: https://metallb.universe.tf/usage/
+  section: layer-2-mode

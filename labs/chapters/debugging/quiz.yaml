@@ -56,6 +56,7 @@ no-pod-at-all:
   kind: predict-run
   options: [node, set, service]
   right: set
+  section: it-never-started-read-the-events
   run:
     cluster:
       nodes:
@@ -88,26 +89,31 @@ events-expire:
   source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/
   options: [expired, normal, flag]
   right: expired
+  section: it-never-started-read-the-events
 
 exit-137:
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   options: [rotated, stderr, killed]
   right: killed
+  section: resources#oomkilled-a-container-reaches-its-limit
 
 crashes-at-once:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/
   options: [exec, copy, node]
   right: copy
+  section: it-runs-but-does-not-respond-go-inside
 
 requested-or-used:
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   options: [describe, wide, top]
   right: top
+  section: it-is-slow-measure
 
 long-log:
   source: https://kubernetes.io/docs/concepts/cluster-administration/logging/
   options: [rotated, expired, etcd]
   right: rotated
+  section: it-does-not-stay-up-read-the-last-run
 
 clean-exit-restarts:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
@@ -150,6 +156,7 @@ which-step-is-broken:
 one-port-refuses:
   options: [declared, service, address]
   right: address
+  section: it-runs-but-does-not-respond-go-inside
   run:
     cluster: { workers: 1 }
     commands:

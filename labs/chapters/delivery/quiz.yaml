@@ -76,6 +76,7 @@ suspended:
   source: https://fluxcd.io/flux/components/kustomize/kustomizations/#suspend
   options: [fetch, paused, invalid]
   right: paused
+  section: drift
 
 swinging:
   source: https://fluxcd.io/flux/faq/
@@ -199,6 +200,7 @@ out-of-sync:
   source: https://argo-cd.readthedocs.io/en/stable/user-guide/auto_sync/
   options: [heal, prune, interval]
   right: heal
+  section: argo-cd
 
 why-not-applied:
   kind: command

@@ -3,6 +3,7 @@ delete-all-pods:
   options: [none, new, same]
   right: new
   misconceptions: { none: deleting-pods-stops-the-app }
+  section: lost-pods-are-replaced
   run:
     commands:
       - |-
@@ -37,6 +38,7 @@ two-labels:
   source: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
   options: [both, either, exact]
   right: both
+  section: labels-and-selectors
 
 selector-mismatch:
   kind: predict-run
@@ -68,6 +70,7 @@ scale-then-apply:
   options: [file, command, sum]
   right: file
   misconceptions: { command: scaling-outlasts-apply }
+  section: scale-up-and-down
   run:
     commands:
       - |-
@@ -141,6 +144,7 @@ bad-image:
   options: [outage, automatic, stalls]
   right: stalls
   misconceptions: { outage: old-pods-stop-first, automatic: rollback-is-automatic }
+  section: roll-back-a-failed-release
   run:
     commands:
       - |-
@@ -194,16 +198,19 @@ empty-replica-set:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
   options: [rollback, failure, standby]
   right: rollback
+  section: release-a-new-version
 
 both-versions:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
   options: [old, both, neither]
   right: both
+  section: release-a-new-version
 
 stop-for-now:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
   options: [pods, scale, undo]
   right: scale
+  section: scale-up-and-down
 
 read-the-rollout:
   options: [done, stuck, back]
@@ -220,6 +227,7 @@ limits-allow-outage:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
   options: [surge, recreate, unavailable]
   right: unavailable
+  section: release-a-new-version
 
 empty-new-node:
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/

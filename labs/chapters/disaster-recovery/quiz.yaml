@@ -5,6 +5,7 @@ two-centres:
   options: [taken, after-election, refused]
   right: refused
   misconceptions: { taken: two-centres-suffice, after-election: survivor-takes-over }
+  section: stretched-cluster
 
 far-write:
   kind: number
@@ -26,6 +27,7 @@ far-write:
       right: 30
       tolerance: 1
       misconceptions: [[20, only-the-line-counts], [10, distance-is-free]]
+  section: stretched-cluster
 
 spare-centre:
   kind: predict-run
@@ -34,6 +36,7 @@ spare-centre:
   options: [slower, as-before, faster]
   right: slower
   misconceptions: { as-before: spare-is-free, faster: slowest-counts }
+  section: stretched-cluster
 
 learner:
   claims: [000-19]
@@ -41,6 +44,7 @@ learner:
   options: [taken, refused, promoted]
   right: refused
   misconceptions: { taken: learners-vote, promoted: survivor-takes-over }
+  section: etcd#replace-a-member
 
 small-side:
   claims: [000-20]
@@ -48,6 +52,7 @@ small-side:
   options: [leads-on, nobody, replaced]
   right: replaced
   misconceptions: { leads-on: both-sides-write, nobody: cut-stops-all }
+  section: stretched-cluster
 
 continents:
   claims: [000-19]
@@ -55,6 +60,7 @@ continents:
   options: [no-leader, works, only-slow]
   right: no-leader
   misconceptions: { works: distance-is-free, only-slow: only-the-line-counts }
+  section: etcd#electing-a-new-leader
 
 copies:
   kind: number
@@ -69,6 +75,7 @@ copies:
       unit: count
       right: 9
       misconceptions: [[6, replicas-is-a-maximum], [3, cut-stops-pods]]
+  section: failure-detection#notready-is-not-stopped
 
 after-the-cut:
   kind: predict-run
@@ -77,6 +84,7 @@ after-the-cut:
   options: [new-one-stops, old-one-stops, both-stay]
   right: old-one-stops
   misconceptions: { new-one-stops: old-copy-returns, both-stay: old-copy-returns }
+  section: failure-detection#from-notready-to-a-replacement
 
 deleted:
   claims: [000-20]
@@ -84,6 +92,7 @@ deleted:
   options: [far-member, followers, no-member]
   right: no-member
   misconceptions: { far-member: copies-are-backups, followers: copies-are-backups }
+  section: restore-a-backup
 
 after-restore:
   kind: predict-run
@@ -92,6 +101,7 @@ after-restore:
   options: [both, only-before, none]
   right: only-before
   misconceptions: { both: snapshot-has-everything, none: copies-are-backups }
+  section: restore
 
 late-orders:
   kind: number
@@ -104,6 +114,7 @@ late-orders:
   misconceptions: [[0, etcd-copies-your-data]]
   variants:
     - { facts: { lag: 5 }, unit: s, right: 5, tolerance: 1, misconceptions: [[0, etcd-copies-your-data]] }
+  section: rpo-and-rto
 
 synchronous:
   claims: [000-20]
@@ -111,6 +122,7 @@ synchronous:
   options: [waiting, taken, one-by-one]
   right: waiting
   misconceptions: { taken: sync-is-free, one-by-one: sync-is-free }
+  section: place-the-etcd-members
 
 without-fence:
   kind: predict-run
@@ -119,6 +131,7 @@ without-fence:
   options: [new-one, both, old-one]
   right: both
   misconceptions: { new-one: old-one-stays-down, old-one: old-one-stays-down }
+  section: failover
 
 old-answers:
   kind: number
@@ -131,6 +144,7 @@ old-answers:
   misconceptions: [[0, dns-switches-at-once]]
   variants:
     - { facts: { ttl: 30 }, unit: s, right: 30, tolerance: 1, misconceptions: [[0, dns-switches-at-once]] }
+  section: rpo-and-rto
 
 two-numbers:
   kind: match
@@ -140,3 +154,4 @@ two-numbers:
   options: [rpo, rto]
   pairs: { backup-at-night: rpo, standby-cluster: rto, copy-of-the-database: rpo, short-ttl: rto }
   misconception: one-number-for-both
+  section: rpo-and-rto

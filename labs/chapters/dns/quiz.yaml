@@ -5,6 +5,7 @@ since:
   options: [one-eleven, one-thirteen, never]
   right: one-thirteen
   misconceptions: { one-eleven: service-discovery/kubedns-answers, never: service-discovery/kubedns-answers }
+  section: troubleshooting
 
 source:
   claims: [003-110, 003-114]
@@ -12,6 +13,7 @@ source:
   options: [etcd, file, api-server]
   right: api-server
   misconceptions: { etcd: reads-etcd, file: zone-is-a-file }
+  section: coredns-and-the-corefile
 
 who-writes:
   claims: [003-105, 003-113]
@@ -19,6 +21,7 @@ who-writes:
   options: [kubelet, coredns, image]
   right: kubelet
   misconceptions: { coredns: server-writes-the-file, image: file-stays }
+  section: what-a-pod-asks-for
 
 host-network:
   kind: predict-run
@@ -27,6 +30,7 @@ host-network:
   options: [cluster, node, nobody]
   right: node
   misconceptions: { cluster: host-network-is-no-matter, nobody: host-network-is-no-matter }
+  section: what-a-pod-asks-for
 
 unnamed-port:
   claims: [003-108]
@@ -34,6 +38,7 @@ unnamed-port:
   options: [all, first, named]
   right: named
   misconceptions: { all: every-port-has-a-record, first: every-port-has-a-record }
+  section: the-clusters-zone
 
 nobody-ready:
   kind: predict-run
@@ -42,6 +47,7 @@ nobody-ready:
   options: [nothing, cluster-ip, pods]
   right: nothing
   misconceptions: { cluster-ip: headless-has-an-address, pods: unready-has-a-name }
+  section: the-clusters-zone
 
 queries:
   kind: number
@@ -57,6 +63,7 @@ queries:
       right: 1
       misconceptions: [[4, last-dot-means-nothing]]
     - { facts: { name: db.ops }, unit: count, right: 2, misconceptions: [[1, dots-make-it-absolute]] }
+  section: packet#dns
 
 pod-name:
   kind: predict-run
@@ -65,6 +72,7 @@ pod-name:
   options: [found, unknown, same-node]
   right: unknown
   misconceptions: { found: every-pod-has-a-name, same-node: every-pod-has-a-name }
+  section: the-clusters-zone
 
 new-service:
   kind: predict-run
@@ -73,6 +81,7 @@ new-service:
   options: [later, restart, at-once]
   right: at-once
   misconceptions: { later: zone-is-a-file, restart: restart-helps }
+  section: when-the-address-changes
 
 what-helps:
   claims: [000-17, 003-104]
@@ -80,6 +89,7 @@ what-helps:
   options: [client, coredns, file]
   right: coredns
   misconceptions: { client: restart-helps, file: file-stays }
+  section: when-lookups-fail
 
 published:
   claims: [002-06]
@@ -87,3 +97,4 @@ published:
   options: [reached, refused, unreachable]
   right: unreachable
   misconceptions: { reached: names-are-pods, refused: no-record-is-no-name }
+  section: services#reach-a-service-from-outside

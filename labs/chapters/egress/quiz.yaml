@@ -5,6 +5,7 @@ seen-as:
   options: [pod, node, public]
   right: public
   misconceptions: { pod: pods-are-seen, node: one-translation }
+  section: the-nodes-translation
 
 hook:
   kind: predict-run
@@ -13,6 +14,7 @@ hook:
   options: [prerouting, postrouting, forward]
   right: postrouting
   misconceptions: { prerouting: source-before-routing, forward: source-before-routing }
+  section: packet#snat
 
 author:
   claims: [003-124]
@@ -20,6 +22,7 @@ author:
   options: [plugin, kube-proxy, api-server]
   right: plugin
   misconceptions: { kube-proxy: proxy-does-egress, api-server: proxy-does-egress }
+  section: packet#snat
 
 without-rule:
   kind: predict-run
@@ -28,6 +31,7 @@ without-rule:
   options: [answered, gateway, partner]
   right: gateway
   misconceptions: { answered: gateway-knows-pods, partner: gateway-knows-pods }
+  section: the-nodes-translation
 
 way-back:
   claims: [003-131]
@@ -35,6 +39,7 @@ way-back:
   options: [rule, partner, entry]
   right: entry
   misconceptions: { rule: answers-need-a-rule, partner: pods-are-seen }
+  section: the-nodes-translation
 
 private-node:
   kind: predict-run
@@ -43,6 +48,7 @@ private-node:
   options: [nat-gateway, internet-gateway, ingress]
   right: nat-gateway
   misconceptions: { internet-gateway: gateway-is-enough, ingress: gateway-is-enough }
+  section: which-address-does-the-server-see
 
 three-nodes:
   kind: number
@@ -51,6 +57,7 @@ three-nodes:
   unit: count
   right: 3
   misconceptions: [[1, cluster-has-one-address]]
+  section: which-address-does-the-server-see
 
 closed-door:
   kind: predict-run
@@ -59,6 +66,7 @@ closed-door:
   options: [silence, answered, refused]
   right: answered
   misconceptions: { silence: answers-need-an-open-door, refused: answers-need-an-open-door }
+  section: the-nodes-translation
 
 between-pods:
   kind: predict-run
@@ -67,6 +75,7 @@ between-pods:
   options: [pod, node, public]
   right: pod
   misconceptions: { node: one-translation, public: one-translation }
+  section: packet#snat
 
 destroys:
   claims: [003-127]
@@ -74,3 +83,4 @@ destroys:
   options: [dropped, rewritten, sent-twice]
   right: rewritten
   misconceptions: { dropped: gateway-knows-pods, sent-twice: gateway-knows-pods }
+  section: the-nodes-translation

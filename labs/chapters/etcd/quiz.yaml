@@ -5,6 +5,7 @@ four-run:
   options: [refused, it-runs, two-leaders]
   right: it-runs
   misconceptions: { refused: odd-required, two-leaders: half-is-enough }
+  section: members-and-sites
 
 quorum:
   kind: number
@@ -24,6 +25,7 @@ quorum:
       unit: count
       right: 5
       misconceptions: [[4, half-is-enough], [9, leader-holds-the-data]]
+  section: members-and-quorum
 
 tolerated:
   kind: number
@@ -55,6 +57,7 @@ more-members:
   options: [faster, not-faster, five-times]
   right: not-faster
   misconceptions: { faster: members-add-speed, five-times: members-add-speed }
+  section: members-and-quorum
 
 minority-reads:
   kind: predict-run
@@ -98,6 +101,7 @@ stale-write:
   options: [overwrites, merges, conflict]
   right: conflict
   misconceptions: { overwrites: stale-write-overwrites, merges: optimism-protects-always }
+  section: concurrent-writes-and-resourceversion
 
 blind-patches:
   kind: predict-run
@@ -106,7 +110,7 @@ blind-patches:
   options: [last-wins, second-is-refused, first-stays]
   right: last-wins
   misconceptions: { second-is-refused: last-writer-is-refused, first-stays: optimism-protects-always }
-  section: concurrent-writes-and-resourceversion
+  section: lost-updates
   run:
     setup: [kubectl create configmap mine]
     steps:
@@ -141,6 +145,7 @@ after-the-crash:
   options: [at-once, after-an-election, when-it-returns]
   right: after-an-election
   misconceptions: { at-once: writes-go-on, when-it-returns: old-leader-returns }
+  section: electing-a-new-leader
 
 quorum-back:
   claims: [004-26]
@@ -172,6 +177,7 @@ keys:
   options: [addresses, api-objects, settings]
   right: api-objects
   misconceptions: { addresses: discovery, settings: discovery }
+  section: look-inside-etcd
 
 who-connects:
   kind: multiple
@@ -180,6 +186,7 @@ who-connects:
   options: [api-server, kubelet, other-members, kube-proxy]
   right: [api-server, other-members]
   misconceptions: { kubelet: discovery, kube-proxy: discovery }
+  section: look-inside-etcd
 
 version-two:
   kind: predict-output
@@ -188,6 +195,7 @@ version-two:
   options: [lists, refused, empty]
   right: refused
   misconceptions: { lists: v2-default, empty: v2-still-there }
+  section: look-inside-etcd
 
 space-exceeded:
   kind: order
@@ -196,18 +204,20 @@ space-exceeded:
   steps: [disarm, defragment, compact]
   before: [[compact, defragment], [defragment, disarm]]
   misconception: quorum-loss-loses-data
+  section: install#troubleshooting
 
 after-a-restore:
   claims: [004-16]
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   options: [both, only-old, only-new]
   right: only-old
+  section: snapshot-and-restore
 
 two-sites:
   source: https://etcd.io/docs/v3.6/faq/
   options: [neither, leader, even]
   right: neither
-  section: members-and-quorum
+  section: members-and-sites
   run:
     cluster: &four { etcd: { members: 4 }, controllers: [], heartbeats: once, bootstrap: minimal }
     setup: &second-leads [sleep 3, "etcdctl move-leader $(etcdctl member list | grep etcd-2 | cut -d, -f1)", sleep 1]
@@ -230,12 +240,13 @@ exported-manifest:
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions
   options: [lock, stale, quorum]
   right: stale
+  section: concurrent-writes-and-resourceversion
 
 scrapped-member:
   options: [even, leader, listed]
   right: listed
   experiment: etcd-scrapped-member
-  section: members-and-quorum
+  section: replace-a-member
   run:
     cluster: *four
     setup: *second-leads

@@ -5,6 +5,7 @@ after-loss:
   options: [moved, new, lost]
   right: new
   misconceptions: { moved: containers-move, lost: all-kinds-alike }
+  section: from-notready-to-a-replacement
 
 bare:
   kind: predict-run
@@ -13,6 +14,7 @@ bare:
   options: [lost, new, later]
   right: lost
   misconceptions: { new: containers-move, later: back-means-anew }
+  section: which-pods-are-replaced
 
 twenty-seconds:
   kind: predict-run
@@ -21,6 +23,7 @@ twenty-seconds:
   options: [not-ready, gone, ready]
   right: ready
   misconceptions: { not-ready: noticed-at-once, gone: silent-means-dead }
+  section: a-failure-looks-like-missing-heartbeats
 
 two-minutes:
   kind: predict-run
@@ -29,6 +32,7 @@ two-minutes:
   options: [waits, replaced, moved]
   right: waits
   misconceptions: { replaced: replaced-when-noticed, moved: containers-move }
+  section: from-notready-to-a-replacement
 
 kubelet-stopped:
   kind: predict-run
@@ -37,6 +41,7 @@ kubelet-stopped:
   options: [stopped, runs, restarted]
   right: runs
   misconceptions: { stopped: silent-means-dead, restarted: containers-move }
+  section: notready-is-not-stopped
 
 stateful-set:
   claims: [002-60]
@@ -44,6 +49,7 @@ stateful-set:
   options: [replaced, twice, waits]
   right: waits
   misconceptions: { replaced: all-kinds-alike, twice: eviction-knows-no-doubt }
+  section: which-pods-are-replaced
 
 everybody-silent:
   kind: predict-run
@@ -52,6 +58,7 @@ everybody-silent:
   options: [kept, evicted, half]
   right: kept
   misconceptions: { evicted: eviction-knows-no-doubt, half: replaced-when-noticed }
+  section: when-many-nodes-fail-at-once
 
 patience:
   kind: number
@@ -62,6 +69,7 @@ patience:
   right: 110
   tolerance: 15
   misconceptions: [[60, noticed-at-once], [50, replaced-when-noticed]]
+  section: shorten-the-delay
 
 back-in-time:
   claims: [002-60]
@@ -70,6 +78,7 @@ back-in-time:
   options: [new, same, both]
   right: same
   misconceptions: { new: back-means-anew, both: silent-means-dead }
+  section: from-notready-to-a-replacement
 
 health:
   claims: [002-62, 002-65]
@@ -85,6 +94,7 @@ kubeadm:
   options: [unknown, checks, asks]
   right: unknown
   misconceptions: { checks: kubeadm-watches, asks: one-health }
+  section: when-many-nodes-fail-at-once
 
 faster:
   claims: [002-61]
@@ -92,3 +102,4 @@ faster:
   options: [command, toleration, probe]
   right: toleration
   misconceptions: { command: kubeadm-watches, probe: one-health }
+  section: shorten-the-delay

@@ -37,6 +37,7 @@ apply-twice:
   options: [second, unchanged, error]
   right: unchanged
   misconceptions: { second: apply-always-creates }
+  section: describe-a-pod-in-a-manifest
   run:
     commands:
       - |-
@@ -60,6 +61,7 @@ other-namespace:
   options: [listed, error, hidden]
   right: hidden
   misconceptions: { listed: get-lists-every-namespace }
+  section: namespaces
   run:
     commands:
       - kubectl create namespace shop
@@ -96,11 +98,13 @@ spec-and-status:
   source: https://kubernetes.io/docs/concepts/overview/working-with-objects/
   options: [spec, status, metadata]
   right: status
+  section: describe-a-pod-in-a-manifest
 
 crash-loop:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
   options: [logs, exec, nodes]
   right: logs
+  section: when-a-pod-does-not-start
 
 never-started:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
@@ -117,15 +121,18 @@ exec-runs-where:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/get-shell-running-container/
   options: [node, container, local]
   right: container
+  section: look-inside-a-pod
 
 read-the-list:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
   options: [logs, split, reverse]
   right: split
+  section: when-a-pod-does-not-start
 
 misplaced-env:
   options: [indent, names, namespace]
   right: indent
+  section: describe-a-pod-in-a-manifest
   run:
     cluster:
       nodes:
@@ -155,6 +162,7 @@ forward-backward:
 created-but-not-found:
   options: [namespace, container, pulling]
   right: namespace
+  section: namespaces
   run:
     cluster: { workers: 1 }
     commands:

@@ -78,6 +78,7 @@ pod-of-an-operator:
   source: https://kubernetes.io/docs/concepts/overview/working-with-objects/owners-dependents/
   options: [bare, hidden, custom]
   right: custom
+  section: operator
 
 unexpected-line:
   options: [colleague, cluster, default]
@@ -97,6 +98,7 @@ diff-fails-the-job:
   source: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_diff/
   options: [invalid, permission, differences]
   right: differences
+  section: diff
 
 removed-file:
   kind: predict-run
@@ -143,7 +145,7 @@ old-template:
   options: [new, old, mixed]
   right: mixed
   misconceptions: { new: every-controller-rolls-out }
-  section: replication-controller
+  section: built-in-controllers
   run:
     setup:
       - apply:

@@ -71,6 +71,7 @@ precedence:
   source: https://helm.sh/docs/helm/helm_upgrade/
   options: [first, flag, last]
   right: flag
+  section: values
 
 rollback-data:
   source: https://helm.sh/docs/helm/helm_rollback/
@@ -164,6 +165,7 @@ unquoted:
   options: [indent, quote, yaml]
   right: quote
   source: https://helm.sh/docs/howto/charts_tips_and_tricks/
+  section: inside-a-chart
 
 overlay-image:
   options: [image, deployment, both]
@@ -186,6 +188,7 @@ overlay-image:
 dotted-key:
   options: [key, defaults, reuse]
   right: key
+  section: values
   run:
     cluster: { workers: 1 }
     commands:

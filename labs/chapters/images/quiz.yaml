@@ -88,6 +88,7 @@ default-policy:
   kind: predict-run
   options: [always, present, never]
   right: always
+  section: a-tag-can-move-a-digest-cannot
   run:
     cluster: { workers: 1 }
     commands:
@@ -117,11 +118,13 @@ last-stage:
   source: https://docs.docker.com/build/building/multi-stage/
   options: [both, final, binary]
   right: final
+  section: ship-only-what-the-application-needs
 
 secret-namespace:
   source: https://kubernetes.io/docs/concepts/containers/images/
   options: [copy, prefix, role]
   right: copy
+  section: pull-from-a-private-registry
 
 short-name:
   source: https://kubernetes.io/docs/concepts/containers/images/
@@ -138,21 +141,24 @@ always-cost:
   source: https://kubernetes.io/docs/concepts/containers/images/
   options: [download, ask, skip]
   right: ask
+  section: a-tag-can-move-a-digest-cannot
 
 read-the-pull:
   source: https://kubernetes.io/docs/concepts/containers/images/
   options: [secret, cache, tag]
   right: tag
+  section: a-tag-can-move-a-digest-cannot
 
 stage-inherits:
   source: https://docs.docker.com/build/building/multi-stage/
   options: [base, late, all]
   right: base
+  section: ship-only-what-the-application-needs
 
 flag-as-command:
   options: [platform, shell, replaced]
   right: replaced
-  section: from-a-dockerfile-to-a-pod
+  section: which-program-starts
   run:
     setup: [kubectl run echo --image=hashicorp/http-echo:1.0 --command -- -text=hi, sleep 10]
     steps:

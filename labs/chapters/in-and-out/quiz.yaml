@@ -5,6 +5,7 @@ cluster-ip:
   options: [answer, silence, refused]
   right: silence
   misconceptions: { answer: cluster-ip-is-routed, refused: cluster-ip-is-routed }
+  section: services#reach-a-service-from-outside
 
 node-port:
   kind: predict-run
@@ -13,6 +14,7 @@ node-port:
   options: [office, everybody, nobody]
   right: office
   misconceptions: { everybody: node-port-is-public, nobody: cluster-ip-is-routed }
+  section: services#choose-an-entry-point
 
 own-protocol:
   kind: predict-run
@@ -21,6 +23,7 @@ own-protocol:
   options: [works, slow, fails]
   right: fails
   misconceptions: { works: ingress-for-everything, slow: ingress-for-everything }
+  section: ingress-l7#gateway-api
 
 no-controller:
   kind: predict-run
@@ -29,6 +32,7 @@ no-controller:
   options: [refused, no-address, address]
   right: no-address
   misconceptions: { refused: ingress-without-controller, address: ingress-without-controller }
+  section: ingress-l7#the-ingress-and-its-controller
 
 first-policy:
   kind: predict-run
@@ -67,6 +71,7 @@ closed-controller:
   options: ["200", "404", "502"]
   right: "502"
   misconceptions: { "200": controller-is-above-policies, "404": controller-is-above-policies }
+  section: isolation#allow-a-specific-client
 
 way-out:
   kind: predict-run
@@ -102,6 +107,7 @@ forward:
   options: [service, nothing, port]
   right: nothing
   misconceptions: { service: every-look-needs-a-service, port: every-look-needs-a-service }
+  section: first-steps#open-its-web-page
 
 tls:
   claims: [002-04]
@@ -109,6 +115,7 @@ tls:
   options: [controller, app, api-server]
   right: controller
   misconceptions: { app: app-holds-the-certificate, api-server: app-holds-the-certificate }
+  section: ingress-l7#https
 
 published:
   claims: [002-06]
@@ -116,3 +123,4 @@ published:
   options: [opens, refuses, useless]
   right: useless
   misconceptions: { opens: cluster-ip-is-routed, refuses: cluster-ip-is-routed }
+  section: services#reach-a-service-from-outside

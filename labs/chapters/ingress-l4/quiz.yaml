@@ -5,6 +5,7 @@ no-cloud:
   options: [address, pending, refused]
   right: pending
   misconceptions: { address: brings-a-balancer, refused: brings-a-balancer }
+  section: who-creates-the-load-balancer
 
 made-again:
   claims: [003-133]
@@ -13,6 +14,7 @@ made-again:
   options: [pending, address, other-address]
   right: pending
   misconceptions: { address: create-again, other-address: create-again }
+  section: who-creates-the-load-balancer
 
 sender:
   kind: predict-run
@@ -27,6 +29,7 @@ sender:
       options: [client, node, balancer]
       right: client
       misconceptions: { node: client-is-seen, balancer: client-is-seen }
+  section: a-load-balancer-in-front-of-the-nodes
 
 reply:
   claims: [003-139]
@@ -35,6 +38,7 @@ reply:
   options: [balancer, pod, node]
   right: node
   misconceptions: { balancer: direct-reply, pod: one-change }
+  section: a-load-balancer-in-front-of-the-nodes
 
 local-without-pod:
   kind: predict-run
@@ -43,6 +47,7 @@ local-without-pod:
   options: [answered, lost, refused]
   right: lost
   misconceptions: { answered: every-node-serves, refused: needs-a-listener }
+  section: keep-the-clients-address-externaltrafficpolicy
 
 share:
   kind: number
@@ -62,6 +67,7 @@ share:
       unit: count
       right: 400
       misconceptions: [[200, even-per-pod]]
+  section: keep-the-clients-address-externaltrafficpolicy
 
 other-node:
   kind: predict-run
@@ -70,6 +76,7 @@ other-node:
   options: [answered, refused, redirected]
   right: answered
   misconceptions: { refused: only-with-a-pod, redirected: only-with-a-pod }
+  section: a-load-balancer-in-front-of-the-nodes
 
 listener:
   claims: [000-74, 003-146]
@@ -78,6 +85,7 @@ listener:
   options: [program, pod, rules]
   right: rules
   misconceptions: { program: needs-a-listener, pod: needs-a-listener }
+  section: a-load-balancer-in-front-of-the-nodes
 
 range:
   claims: [003-144]
@@ -85,6 +93,7 @@ range:
   options: ["443", "31000", "8080"]
   right: "31000"
   misconceptions: { "443": any-port, "8080": any-port }
+  section: services#reach-a-service-from-outside
 
 public:
   claims: [002-02]
@@ -93,6 +102,7 @@ public:
   options: [port, public, name]
   right: port
   misconceptions: { public: public-by-itself, name: public-by-itself }
+  section: services#choose-an-entry-point
 
 status:
   claims: [003-134]
@@ -101,6 +111,7 @@ status:
   options: [only-ip, node-address, either]
   right: either
   misconceptions: { only-ip: status-is-the-cloud, node-address: public-by-itself }
+  section: who-creates-the-load-balancer
 
 targets:
   claims: [003-135, 003-137]
@@ -109,14 +120,17 @@ targets:
   options: [nodes, both, services]
   right: both
   misconceptions: { nodes: every-node-serves, services: brings-a-balancer }
+  section: in-production
 
 unhealthy-targets:
   options: [proxy, nothing, probe]
   right: nothing
   misconceptions: { proxy: every-node-serves }
   source: https://kubernetes.io/docs/tutorials/services/source-ip/
+  section: keep-the-clients-address-externaltrafficpolicy
 
 proxy-source:
   options: [proxy, masquerade, restart]
   right: proxy
   source: https://kubernetes.io/docs/tutorials/services/source-ip/
+  section: keep-the-clients-address-externaltrafficpolicy

@@ -5,6 +5,7 @@ no-controller:
   options: [refused, nothing, reached]
   right: nothing
   misconceptions: { refused: object-is-enough, reached: object-is-enough }
+  section: the-ingress-and-its-controller
 
 node-port:
   kind: predict-run
@@ -13,6 +14,7 @@ node-port:
   options: [reached, refused, redirected]
   right: reached
   misconceptions: { refused: opens-node-ports, redirected: opens-node-ports }
+  section: services#reach-a-service-from-outside
 
 no-class:
   kind: predict-run
@@ -43,6 +45,7 @@ cluster-ip:
   options: [node-port, balancer, works]
   right: works
   misconceptions: { node-port: always-node-port, balancer: always-node-port }
+  section: gateway-api
 
 prefix:
   kind: predict-run
@@ -61,7 +64,7 @@ prefix:
       options: [foo, rest, nobody]
       right: rest
       misconceptions: { foo: prefix-is-text, nobody: prefix-is-text }
-  section: gateway-api
+  section: load-balancing#ingress
   run:
     cluster: &proxy { workers: 1, addOns: [ingress-controller], loadBalancers: [203.0.113.10] }
     setup:
@@ -102,6 +105,7 @@ status:
       unit: count
       right: 404
       misconceptions: [[503, error-is-an-error]]
+  section: proxy-errors
 
 forged:
   claims: [003-162]
@@ -142,6 +146,7 @@ groups:
   variants:
     - { facts: { paths: 8, services: 2 }, unit: count, right: 2, misconceptions: [[8, group-per-path]] }
     - { facts: { paths: 6, services: 4 }, unit: count, right: 4, misconceptions: [[6, group-per-path]] }
+  section: controllers-that-configure-a-cloud-load-balancer
 
 listeners:
   kind: number
@@ -151,6 +156,7 @@ listeners:
   unit: count
   right: 10
   misconceptions: [[5, rule-stands-alone]]
+  section: controllers-that-configure-a-cloud-load-balancer
 
 missing-service:
   claims: [003-132]
@@ -158,6 +164,7 @@ missing-service:
   options: [refused, told, other]
   right: told
   misconceptions: { refused: object-is-enough, other: first-rule-wins }
+  section: proxy-errors
 
 protocol:
   claims: [002-03, 003-132]
@@ -166,6 +173,7 @@ protocol:
   options: [works, fails, with-tls]
   right: fails
   misconceptions: { works: any-protocol, with-tls: any-protocol }
+  section: gateway-api
 
 state:
   claims: [000-79]
@@ -174,6 +182,7 @@ state:
   options: [removed, growing, frozen]
   right: frozen
   misconceptions: { removed: object-is-enough, growing: any-protocol }
+  section: the-ingress-and-its-controller
 
 retired:
   claims: [000-79, 004-08]
@@ -182,6 +191,7 @@ retired:
   options: [default, retired, renamed]
   right: retired
   misconceptions: { default: object-is-enough, renamed: object-is-enough }
+  section: the-ingress-and-its-controller
 
 alb:
   claims: [003-152, 003-153]
@@ -190,6 +200,7 @@ alb:
   options: [aws-controller, alb-controller, cloud-manager]
   right: aws-controller
   misconceptions: { alb-controller: rule-stands-alone, cloud-manager: object-is-enough }
+  section: controllers-that-configure-a-cloud-load-balancer
 
 weights:
   source: https://gateway-api.sigs.k8s.io/reference/spec/
@@ -240,12 +251,13 @@ certificate:
   options: [pods, client, proxy]
   right: proxy
   misconceptions: { pods: one-connection }
+  section: https
 
 wrong-port:
   options: [path, port, type]
   right: port
   misconceptions: { type: always-node-port }
-  section: the-ingress-and-its-controller
+  section: gateway-api
   run:
     cluster: *proxy
     setup:
@@ -370,6 +382,7 @@ backend-elsewhere:
   options: [listener, ready, namespace]
   right: namespace
   source: https://gateway-api.sigs.k8s.io/reference/spec/
+  section: admit-a-second-team
 
 bad-gateway:
   options: [selector, target, rule]

@@ -3,6 +3,7 @@ after-init:
   options: [not-ready, ready, none]
   right: not-ready
   misconceptions: { ready: init-installs-a-network }
+  section: create-the-cluster
   run:
     cluster: { kubeadm: bare, workers: 1, nodes: { control-plane: { needs: [] } } }
     commands:
@@ -16,6 +17,7 @@ swap:
   options: [off, kubelet, on]
   right: on
   misconceptions: { off: swapoff-lasts }
+  section: prepare-the-machines
   run:
     cluster: { kubeadm: bare, workers: 1 }
     commands:
@@ -30,6 +32,7 @@ skip:
   options: [direct, refused, steps]
   right: refused
   misconceptions: { direct: versions-can-be-skipped }
+  section: upgrade
   run:
     cluster: { kubeadm: v1.34.9, workers: 1 }
     commands:
@@ -42,6 +45,7 @@ version-column:
   options: [old, new, unknown]
   right: old
   misconceptions: { new: kubeadm-upgrades-the-kubelet }
+  section: upgrade
   run:
     cluster: { kubeadm: v1.35.6, workers: 1 }
     commands:
@@ -55,35 +59,42 @@ order:
   source: https://kubernetes.io/releases/version-skew-policy/
   options: [workers, together, plane]
   right: plane
+  section: upgrade
 
 two-nodes:
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/
   options: [one, none, follower]
   right: none
+  section: create-the-cluster
 
 backup:
   source: https://kubernetes.io/docs/setup/best-practices/certificates/
   options: [pki, token, images]
   right: pki
+  section: back-up
 
 no-api:
   source: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
   options: [logs, unit, crictl]
   right: crictl
+  section: repair-a-node
 
 endpoint:
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
   options: [certs, endpoint, ttl]
   right: endpoint
+  section: create-the-cluster
 
 managed:
   source: https://kubernetes.io/docs/setup/production-environment/
   options: [data, etcd, certificates]
   right: data
+  section: install#
 
 lost-flag:
   options: [removed, manifest, restart]
   right: manifest
+  section: reconfigure
   run:
     cluster: { workers: 1, kubeadm: true }
     commands:

@@ -5,6 +5,7 @@ why-126:
   options: [ordinary, loopback, typing-error]
   right: loopback
   misconceptions: { ordinary: 127-is-ordinary, typing-error: 127-is-ordinary }
+  section: ip-classes#special-addresses
 
 first-of-b:
   kind: number
@@ -29,6 +30,7 @@ broadcast:
   options: [segment, everywhere, private]
   right: segment
   misconceptions: { everywhere: broadcast-is-world-wide, private: broadcast-is-world-wide }
+  section: dhcp-addresses-from-a-server
 
 multicast:
   claims: [000-106, 000-107]
@@ -51,6 +53,7 @@ metadata:
   options: [works-on-its-link, broken, public]
   right: works-on-its-link
   misconceptions: { broken: link-local-is-broken, public: three-private-ranges }
+  section: dhcp-addresses-from-a-server
 
 hosts:
   kind: number
@@ -100,6 +103,7 @@ class-e:
   options: [yes, no, inside]
   right: no
   misconceptions: { yes: 240-is-free, inside: 240-is-free }
+  section: special-addresses
 
 past-the-twelve:
   kind: predict-output
@@ -155,6 +159,7 @@ class-today:
   options: [prefix, class, first-bit]
   right: prefix
   misconceptions: { class: class-decides, first-bit: class-decides }
+  section: ip-classes#networks-masks-and-cidr
 
 meaning-of-zero:
   kind: match
@@ -164,6 +169,7 @@ meaning-of-zero:
   options: [no-address, all-local, everything]
   pairs: { dhcp: no-address, listen: all-local, prefix: everything }
   misconception: zero-is-a-destination
+  section: the-three-meanings-of-0000
 
 fifth-node:
   kind: predict-run
@@ -171,6 +177,7 @@ fifth-node:
   options: [none, next, part]
   right: none
   misconceptions: { part: addresses-are-pooled }
+  section: the-node-that-gets-no-pod-cidr
   run:
     cluster: { nodeIpam: { clusterCidr: 10.244.0.0/22, nodeMask: 24 } }
     commands:
@@ -208,11 +215,13 @@ node-count:
   source: https://www.rfc-editor.org/rfc/rfc4632
   options: [seven, all, fewer]
   right: all
+  section: the-node-that-gets-no-pod-cidr
 
 service-range:
   source: https://kubernetes.io/docs/concepts/cluster-administration/networking/
   options: [pod, own, nodes]
   right: own
+  section: nodes-pods-and-services
 
 smaller-blocks:
   source: https://www.rfc-editor.org/rfc/rfc4632
@@ -251,7 +260,7 @@ review-a-plan:
   source: https://kubernetes.io/docs/concepts/cluster-administration/networking/
   options: [overlap, small, public]
   right: overlap
-  section: where-does-a-block-end
+  section: the-node-that-gets-no-pod-cidr
 
 no-replies:
   source: https://www.rfc-editor.org/rfc/rfc4632

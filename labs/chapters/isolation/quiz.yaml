@@ -108,6 +108,7 @@ plain-pod:
   options: [refused, starts, waits]
   right: refused
   misconceptions: { starts: quota-is-only-a-sum, waits: scheduler-isolates }
+  section: limit-resources-resourcequota-and-limitrange
 
 shared-role:
   kind: predict-run
@@ -116,6 +117,7 @@ shared-role:
   options: [keeps, loses, copy]
   right: loses
   misconceptions: { keeps: everything-has-a-namespace, copy: everything-has-a-namespace }
+  section: access#beyond-one-namespace
 
 selector:
   kind: predict-run
@@ -124,6 +126,7 @@ selector:
   options: [waits, evicts, runs]
   right: runs
   misconceptions: { waits: selector-keeps-others-away, evicts: selector-keeps-others-away }
+  section: scheduling-methods#node-selectors
 
 scheduler:
   claims: [000-81]
@@ -131,6 +134,7 @@ scheduler:
   options: [nodes, all, quotas]
   right: nodes
   misconceptions: { all: scheduler-isolates, quotas: scheduler-isolates }
+  section: eight-boundaries
 
 exploit:
   claims: [001-22]
@@ -138,6 +142,7 @@ exploit:
   options: [limits, sandbox, namespace]
   right: sandbox
   misconceptions: { limits: containers/container-is-a-machine, namespace: containers/container-is-a-machine }
+  section: choose-the-boundary
 
 official:
   claims: [000-80]
@@ -146,6 +151,7 @@ official:
   options: [documentation, api, ours]
   right: ours
   misconceptions: { documentation: one-list-of-levels, api: one-list-of-levels }
+  section: eight-boundaries
 
 privileged-deployment:
   kind: predict-run
@@ -194,6 +200,7 @@ missing-replicas:
   options: [nodes, quota, policy]
   right: quota
   misconceptions: { nodes: scheduler-isolates }
+  section: limit-resources-resourcequota-and-limitrange
   run:
     cluster: { workers: 1 }
     commands:
@@ -207,6 +214,7 @@ missing-replicas:
 ports-for-everyone:
   options: [plugin, namespaces, rules]
   right: rules
+  section: review-a-policy
   run:
     cluster: { workers: 1, policies: enforced }
     commands:

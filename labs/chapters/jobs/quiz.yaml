@@ -99,16 +99,19 @@ deadline-or-retries:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/job/
   options: [retry, fails, nothing]
   right: fails
+  section: when-it-hangs
 
 exactly-once:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/job/
   options: [parallel, never, idempotent]
   right: idempotent
+  section: when-it-fails
 
 schedule:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
   options: [daily, monthly, interval]
   right: daily
+  section: a-cronjob-creates-jobs-on-a-schedule
 
 agent-on-each-node:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/
@@ -147,11 +150,13 @@ blocked-schedule:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
   options: [deadline, retries, starting]
   right: deadline
+  section: a-cronjob-creates-jobs-on-a-schedule
 
 misplaced-deadline:
   kind: predict-run
   options: [policy, hung, level]
   right: level
+  section: when-it-hangs
   run:
     cluster:
       nodes:
@@ -177,6 +182,7 @@ sixty-reports:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
   options: [one, sixty, hourly]
   right: sixty
+  section: a-cronjob-creates-jobs-on-a-schedule
 
 complete-without-backup:
   options: [policy, code, level]

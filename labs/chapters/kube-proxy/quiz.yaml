@@ -5,6 +5,7 @@ default-mode:
   options: [ipvs, iptables, nftables]
   right: iptables
   misconceptions: { ipvs: ipvs-is-default, nftables: ipvs-is-default }
+  section: in-production
 
 second-rule:
   kind: predict-output
@@ -13,6 +14,7 @@ second-rule:
   options: [half, third, two-thirds]
   right: half
   misconceptions: { third: equal-chances, two-thirds: equal-chances }
+  section: more-than-one-backend
 
 own-address:
   kind: predict-run
@@ -21,6 +23,7 @@ own-address:
   options: [interface, eth-zero, nowhere]
   right: nowhere
   misconceptions: { interface: address-on-interface, eth-zero: address-on-interface }
+  section: when-kube-proxy-stops
 
 turns:
   kind: predict-run
@@ -29,6 +32,7 @@ turns:
   options: [two-each, uneven, all-one]
   right: two-each
   misconceptions: { uneven: always-chance, all-one: always-chance }
+  section: ipvs-mode
 
 localhost:
   claims: [004-77]
@@ -36,6 +40,7 @@ localhost:
   options: [both, own-address, neither]
   right: own-address
   misconceptions: { both: node-port-everywhere, neither: node-port-everywhere }
+  section: in-production
 
 dead-share:
   kind: number
@@ -45,6 +50,7 @@ dead-share:
   right: 50
   tolerance: 2
   misconceptions: [[100, dead-cuts-all], [0, dead-harms-nobody]]
+  section: when-kube-proxy-stops
 
 pod-address:
   kind: predict-run
@@ -53,6 +59,7 @@ pod-address:
   options: [fails, answers, same-node]
   right: answers
   misconceptions: { fails: carries-pod-traffic, same-node: carries-pod-traffic }
+  section: when-kube-proxy-stops
 
 service-field:
   kind: predict-run
@@ -61,6 +68,7 @@ service-field:
   options: [this-service, ignored, refused]
   right: refused
   misconceptions: { this-service: mode-per-service, ignored: mode-per-service }
+  section: ipvs-mode
 
 userspace:
   kind: predict-run
@@ -77,6 +85,7 @@ without-etcd:
   options: [unknown, works, next-poll]
   right: works
   misconceptions: { unknown: reads-etcd, next-poll: reads-etcd }
+  section: when-kube-proxy-stops
 
 file-only:
   claims: [003-88]
@@ -84,6 +93,7 @@ file-only:
   options: [new, old, both-kinds]
   right: old
   misconceptions: { new: file-is-watched, both-kinds: file-is-watched }
+  section: ipvs-mode
 
 ping:
   kind: predict-run
@@ -92,6 +102,7 @@ ping:
   options: [answered, node-itself, silent]
   right: silent
   misconceptions: { answered: service-answers-ping, node-itself: service-answers-ping }
+  section: troubleshooting
 
 ipvs-log:
   kind: predict-output
@@ -100,6 +111,7 @@ ipvs-log:
   options: [nothing, praise, warning]
   right: warning
   misconceptions: { nothing: ipvs-has-a-future, praise: ipvs-has-a-future }
+  section: ipvs-mode
 
 statuses:
   kind: match
@@ -109,3 +121,4 @@ statuses:
   options: [default, successor, deprecated, removed]
   pairs: { nftables: successor, userspace: removed, iptables: default, ipvs: deprecated }
   misconception: ipvs-has-a-future
+  section: in-production

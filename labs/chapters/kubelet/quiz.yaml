@@ -5,6 +5,7 @@ crash:
   options: [restarted, stays-down, replaced]
   right: stays-down
   misconceptions: { restarted: runtime-restarts, replaced: needs-the-api-server }
+  section: what-it-delegates
 
 program:
   kind: predict-run
@@ -13,6 +14,7 @@ program:
   options: [runs, ends, fifty]
   right: runs
   misconceptions: { ends: containers-need-it, fifty: containers-need-it }
+  section: what-it-delegates
 
 quiet-writes:
   kind: number
@@ -25,6 +27,7 @@ quiet-writes:
   variants:
     - { facts: { minutes: 5 }, unit: count, right: 0, misconceptions: [[30, reports-all-the-time]] }
     - { facts: { minutes: 20 }, unit: count, right: 0, misconceptions: [[120, reports-all-the-time]] }
+  section: running-and-ready
 
 lonely-start:
   kind: predict-run
@@ -33,6 +36,7 @@ lonely-start:
   options: [both, none, static]
   right: static
   misconceptions: { both: remembers-its-pods, none: needs-the-api-server }
+  section: static-pods
 
 mirror:
   kind: predict-run
@@ -41,6 +45,7 @@ mirror:
   options: [restarted, back, hidden]
   right: back
   misconceptions: { restarted: mirror-is-the-pod, hidden: mirror-is-the-pod }
+  section: static-pods
 
 deleted:
   claims: [004-73]
@@ -48,6 +53,7 @@ deleted:
   options: [marked, gone, refused]
   right: marked
   misconceptions: { gone: deletion-is-at-once, refused: server-calls-the-node }
+  section: what-it-delegates
 
 started-behind-wall:
   kind: predict-run
@@ -56,6 +62,7 @@ started-behind-wall:
   options: [waits, runs, elsewhere]
   right: runs
   misconceptions: { waits: server-calls-the-node, elsewhere: server-calls-the-node }
+  section: who-connects-to-whom
 
 logs-from-afar:
   claims: [001-64]
@@ -63,6 +70,7 @@ logs-from-afar:
   options: [refused, empty, shown]
   right: shown
   misconceptions: { refused: kubectl-calls-the-node, empty: logs-are-in-the-api }
+  section: who-connects-to-whom
 
 node-deleted:
   claims: [004-68]
@@ -70,6 +78,7 @@ node-deleted:
   options: [by-itself, after-restart, never]
   right: after-restart
   misconceptions: { by-itself: node-is-its-object, never: node-is-its-object }
+  section: static-pods
 
 network-caller:
   claims: [003-11]
@@ -78,6 +87,7 @@ network-caller:
   options: [runtime, kubelet, kube-proxy]
   right: runtime
   misconceptions: { kubelet: makes-the-network, kube-proxy: does-everything }
+  section: sandbox
 
 calls:
   kind: order
@@ -86,6 +96,7 @@ calls:
   steps: [create, start, sandbox, pull]
   before: [[sandbox, pull], [pull, create], [create, start]]
   misconception: runs-containers
+  section: containers-start-one-at-a-time
 
 healthy:
   claims: [004-67]
@@ -103,3 +114,4 @@ whose-job:
   options: [runtime, controller, kubelet, kube-proxy]
   pairs: { service-rules: kube-proxy, probes: kubelet, images: runtime, new-pods: controller }
   misconception: does-everything
+  section: sandbox

@@ -5,6 +5,7 @@ seven:
   options: [kinds, layer, machines]
   right: layer
   misconceptions: { kinds: every-balancer-reads-urls, machines: balancers-are-free }
+  section: four-layers-in-every-request
 
 mgw:
   claims: [000-64]
@@ -13,6 +14,7 @@ mgw:
   options: [successor, name, router]
   right: successor
   misconceptions: { name: balancers-rewrite-addresses, router: routers-read-ports }
+  section: all-four-layers-in-one-request
 
 same-connection:
   claims: [000-69, 000-70]
@@ -28,6 +30,7 @@ new-client:
   options: ["2,3,4,7", "3,4,7", "4,7"]
   right: 3,4,7
   misconceptions: { "2,3,4,7": frames-come-from-afar, "4,7": routers-read-ports }
+  section: bond-two-links
 
 nat-reply:
   claims: [000-67]
@@ -35,6 +38,7 @@ nat-reply:
   options: [director, router, server]
   right: director
   misconceptions: { router: answers-go-straight, server: two-may-answer }
+  section: lvs#nat-mode-rewrite-the-destination
 
 needs-address:
   claims: [000-67, 003-86]
@@ -42,6 +46,7 @@ needs-address:
   options: [server, director, virtual]
   right: virtual
   misconceptions: { server: balancers-rewrite-addresses, director: answers-come-back }
+  section: direct-routing-rewrite-only-the-frame
 
 listener:
   kind: predict-run
@@ -50,6 +55,7 @@ listener:
   options: [program, rules, pod]
   right: rules
   misconceptions: { program: node-port-is-a-listener, pod: node-port-needs-a-pod }
+  section: packet#way-in
 
 empty-node:
   kind: predict-run
@@ -75,6 +81,7 @@ minion:
   options: [pod, agent, node]
   right: node
   misconceptions: { pod: containers-are-balanced, agent: node-port-is-a-listener }
+  section: from-outside
 
 one-pod:
   kind: number
@@ -140,6 +147,7 @@ kept-open:
   options: [single, turns, random]
   right: single
   misconceptions: { turns: layer-4-balances-requests, random: layer-4-balances-requests }
+  section: one-pod-gets-everything
   run:
     cluster: { workers: 1 }
     commands:
@@ -188,6 +196,7 @@ scale-up:
   options: [ready, reconnect, sync]
   right: reconnect
   misconceptions: { ready: layer-4-balances-requests, sync: layer-4-balances-requests }
+  section: one-pod-gets-everything
 
 by-path:
   claims: [000-70]
@@ -202,6 +211,7 @@ nginx-retry:
   options: [error, refused, other]
   right: other
   misconceptions: { refused: ingress-l7/one-connection }
+  section: weights-and-failover-with-nginx
   run:
     cluster: { workers: 1 }
     commands:
@@ -253,6 +263,7 @@ haproxy-check:
   kind: predict-run
   options: [removes, keeps, retries]
   right: keeps
+  section: health-checks-with-haproxy
   run:
     cluster: { workers: 1 }
     commands:
@@ -311,7 +322,7 @@ many-clients:
 idle-replicas:
   options: [keep-alive, layer, selector]
   right: selector
-  section: troubleshooting
+  section: endpoints
   run:
     files: { api.yaml: *echo }
     setup:
@@ -342,6 +353,7 @@ pooled-proxy:
   right: single
   misconceptions: { even: layer-4-balances-requests }
   source: https://kubernetes.io/blog/2018/11/07/grpc-load-balancing-on-kubernetes-without-tears/
+  section: choose-the-pods-directly
 
 proxy-at-layer-four:
   options: [algorithm, addresses, layer]

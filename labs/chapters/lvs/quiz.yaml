@@ -3,6 +3,7 @@ wrong-gateway:
   options: [fails, faster, restored]
   right: fails
   misconceptions: { faster: load-balancing/answers-go-straight, restored: router-undoes-nat }
+  section: nat-mode-rewrite-the-destination
   run:
     cluster: { workers: 1 }
     commands:
@@ -19,6 +20,7 @@ vip-on-loopback:
   options: [director, nobody, both]
   right: both
   misconceptions: { director: loopback-is-hidden }
+  section: switch-to-direct-routing
   run:
     cluster: { workers: 1 }
     commands:
@@ -35,6 +37,7 @@ other-subnet:
   options: [nat, tunnel, direct]
   right: tunnel
   misconceptions: { nat: load-balancing/answers-go-straight }
+  section: tunnel-mode-wrap-the-packet
 
 other-port:
   source: https://manpages.debian.org/bookworm/ipvsadm/ipvsadm.8.en.html
@@ -42,9 +45,11 @@ other-port:
   right: nat
   misconceptions:
     { tunnel: load-balancing/balancers-rewrite-addresses, all: load-balancing/balancers-rewrite-addresses }
+  section: tunnel-mode-wrap-the-packet
 
 large-replies:
   source: https://manpages.debian.org/bookworm/ipvsadm/ipvsadm.8.en.html
   options: [fewer, cache, replies]
   right: replies
   misconceptions: { cache: load-balancing/every-balancer-reads-urls }
+  section: direct-routing-rewrite-only-the-frame

@@ -77,26 +77,31 @@ allowed:
   source: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
   options: [two, one, none]
   right: one
+  section: limit-the-disruption
 
 pending:
   source: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
   options: [room, force, bypass]
   right: room
+  section: when-a-drain-hangs
 
 unhealthy:
   source: https://kubernetes.io/docs/reference/kubernetes-api/policy-resources/pod-disruption-budget-v1/
   options: [grace, taints, policy]
   right: policy
+  section: when-a-drain-hangs
 
 power:
   source: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
   options: [budget, spread, more]
   right: spread
+  section: spread-the-replicas
 
 skew:
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
   options: [lowest, any, nowhere]
   right: lowest
+  section: scheduling-methods#topology-spread
 
 percentage:
   source: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
@@ -120,11 +125,12 @@ unprotected:
   source: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
   options: [selector, spent, minimum]
   right: selector
+  section: limit-the-disruption
 
 budget-already-spent:
   options: [spent, strict, force]
   right: spent
-  section: when-a-drain-hangs
+  section: limit-the-disruption
   run:
     cluster: *two
     setup:

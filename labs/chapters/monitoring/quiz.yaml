@@ -28,6 +28,7 @@ no-errors-yet:
   options: [zero, nothing, nan]
   right: nothing
   misconceptions: { zero: missing-means-zero }
+  section: troubleshooting
   run:
     cluster: *cluster
     commands:
@@ -69,6 +70,7 @@ read-the-ratio:
     marks: ['=> 0\.0(5|499)']
 
 read-the-buckets:
+  section: saturation
   run:
     cluster:
       nodes: [{ name: worker-1, images: all }]
@@ -121,6 +123,7 @@ labels-differ:
   kind: predict-run
   options: [shares, ones, nothing]
   right: nothing
+  section: troubleshooting
   run:
     cluster: *cluster
     commands:
@@ -134,6 +137,7 @@ pending-again:
   source: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/
   options: [total, again, never]
   right: again
+  section: alerts
 
 short-failure:
   kind: predict-run
@@ -199,6 +203,7 @@ never-fires:
   source: https://prometheus.io/docs/prometheus/latest/querying/operators/
   options: [threshold, window, order]
   right: threshold
+  section: alerts
 
 night-page:
   source: https://sre.google/workbook/alerting-on-slos/

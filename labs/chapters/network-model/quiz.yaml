@@ -4,6 +4,7 @@ far-node:
   options: [every, own, none]
   right: own
   misconceptions: { every: every-node-must, none: network-is-built-in }
+  section: the-three-rules
 
 device:
   claims: [000-87]
@@ -11,6 +12,7 @@ device:
   options: [docker, api, plugin]
   right: plugin
   misconceptions: { docker: docker-gives-addresses, api: network-is-built-in }
+  section: cni#read-the-configuration
 
 addresses:
   kind: number
@@ -19,6 +21,7 @@ addresses:
   unit: count
   right: 1
   misconceptions: [[2, one-ip-each]]
+  section: the-three-rules
 
 internet:
   claims: [000-88]
@@ -26,6 +29,7 @@ internet:
   options: [kept, changed, refused]
   right: changed
   misconceptions: { kept: client-is-always-seen, refused: all-must-connect }
+  section: packet#snat
 
 typo:
   claims: [000-91, 000-92]
@@ -34,6 +38,7 @@ typo:
   options: [without, another, own]
   right: without
   misconceptions: { another: answered-means-no-nat, own: service-hides-the-client }
+  section: the-three-rules
 
 policy:
   claims: [000-84, 003-19]
@@ -41,6 +46,7 @@ policy:
   options: [answered, broken, closed]
   right: closed
   misconceptions: { answered: all-must-connect, broken: all-must-connect }
+  section: the-three-rules
 
 routers:
   kind: number
@@ -49,6 +55,7 @@ routers:
   unit: count
   right: 1
   misconceptions: [[0, flat-is-one-link]]
+  section: when-routing-fails
 
 same-port:
   kind: predict-run
@@ -57,6 +64,7 @@ same-port:
   options: [both, one, shared]
   right: both
   misconceptions: { one: ports-clash, shared: one-ip-each }
+  section: the-three-rules
 
 masqueraded:
   kind: predict-run
@@ -65,6 +73,7 @@ masqueraded:
   options: [silent, answered, refused]
   right: answered
   misconceptions: { silent: answered-means-no-nat, refused: answered-means-no-nat }
+  section: packet#snat
 
 service:
   kind: predict-run
@@ -73,6 +82,7 @@ service:
   options: [node, virtual, client]
   right: client
   misconceptions: { node: service-hides-the-client, virtual: service-hides-the-client }
+  section: kube-proxy#when-a-pod-calls-itself
 
 without-plugin:
   kind: predict-run
@@ -81,3 +91,4 @@ without-plugin:
   options: [ready, not-ready, absent]
   right: not-ready
   misconceptions: { ready: network-is-built-in, absent: docker-gives-addresses }
+  section: cni#read-the-configuration

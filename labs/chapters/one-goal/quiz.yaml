@@ -5,6 +5,7 @@ unit:
   options: [two, one, chosen]
   right: one
   misconceptions: { two: containers-are-placed, chosen: containers-are-placed }
+  section: pods#one-pod-or-two
 
 docker:
   kind: predict-output
@@ -13,6 +14,7 @@ docker:
   options: [docker, runc, containerd]
   right: containerd
   misconceptions: { docker: docker-below, runc: docker-below }
+  section: container-runtime
 
 who-replaces:
   claims: [001-13, 000-02]
@@ -20,6 +22,7 @@ who-replaces:
   options: [controller, kubelet, scheduler]
   right: controller
   misconceptions: { kubelet: kubelet-recreates, scheduler: controllers-place-pods }
+  section: follow-one-deployment
 
 new-uid:
   kind: predict-run
@@ -28,6 +31,7 @@ new-uid:
   options: [same, new, gone]
   right: new
   misconceptions: { same: the-same-pod-comes-back, gone: somebody-restores-everything }
+  section: pods#what-a-restart-keeps
 
 heal-or-scale:
   claims: [000-05, 001-13]
@@ -35,6 +39,7 @@ heal-or-scale:
   options: [heal, scale, roll-out]
   right: heal
   misconceptions: { scale: healing-is-scaling, roll-out: rollout-is-scaling }
+  section: follow-one-deployment
 
 dead-node:
   kind: predict-run
@@ -43,6 +48,7 @@ dead-node:
   options: [at-once, minutes, under-a-minute]
   right: under-a-minute
   misconceptions: { at-once: failure-is-seen-at-once, minutes: everything-takes-minutes }
+  section: failure-detection#a-failure-looks-like-missing-heartbeats
 
 hang:
   kind: predict-run
@@ -51,6 +57,7 @@ hang:
   options: [repaired, unnoticed, removed]
   right: unnoticed
   misconceptions: { repaired: everything-is-repaired, removed: everything-is-repaired }
+  section: probes#
 
 open-traffic:
   claims: [001-08]
@@ -58,6 +65,7 @@ open-traffic:
   options: [answered, blocked, asked]
   right: answered
   misconceptions: { blocked: secure-by-default, asked: secure-by-default }
+  section: isolation#namespaces-are-the-starting-point
 
 slow-pod:
   kind: predict-run
@@ -66,12 +74,14 @@ slow-pod:
   options: [fewer, none, half]
   right: half
   misconceptions: { fewer: balancing-is-clever, none: balancing-is-clever }
+  section: kube-proxy#more-than-one-backend
 
 tolerance:
   claims: [000-05]
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
   options: [yes, no, after-five]
   right: no
+  section: autoscaling#the-calculation
 
 layer-four:
   claims: [000-01]
@@ -79,6 +89,7 @@ layer-four:
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   options: [osi, four-layers, four-ways]
   right: osi
+  section: load-balancing#four-layers-in-every-request
 
 version:
   claims: [001-01]
@@ -86,6 +97,7 @@ version:
   source: https://kubernetes.io/releases/
   options: [old, newest, all]
   right: newest
+  section: install#upgrade
 
 drain:
   kind: predict-run
@@ -94,3 +106,4 @@ drain:
   options: [elsewhere, lost, moved]
   right: elsewhere
   misconceptions: { lost: somebody-restores-everything, moved: the-same-pod-comes-back }
+  section: maintenance#cordon-drain-uncordon

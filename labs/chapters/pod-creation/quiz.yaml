@@ -5,6 +5,7 @@ when-the-ip:
   options: [containers, sandbox, binding]
   right: sandbox
   misconceptions: { containers: ip-after-containers, binding: scheduler-tells-kubelet }
+  section: sandbox
 
 who-tells:
   claims: [002-19, 002-20]
@@ -12,6 +13,7 @@ who-tells:
   options: [own-watch, scheduler, controller-manager]
   right: own-watch
   misconceptions: { scheduler: scheduler-tells-kubelet, controller-manager: scheduler-tells-kubelet }
+  section: on-the-node
 
 no-port:
   kind: predict-run
@@ -20,6 +22,7 @@ no-port:
   options: [closed, only-inside, reachable]
   right: reachable
   misconceptions: { closed: port-must-be-declared, only-inside: port-must-be-declared }
+  section: services#pod-addresses-do-not-last
 
 first-object:
   claims: [002-17]
@@ -27,6 +30,7 @@ first-object:
   options: [replicaset, deployment, pod]
   right: deployment
   misconceptions: { replicaset: kubectl-makes-pods, pod: kubectl-makes-pods }
+  section: created-and-bound
 
 init-order:
   kind: order
@@ -35,6 +39,7 @@ init-order:
   steps: [web, assets, schema]
   before: [[schema, assets], [assets, web]]
   misconception: init-in-parallel
+  section: containers-start-one-at-a-time
 
 fourth-restart:
   claims: [002-16]
@@ -42,6 +47,7 @@ fourth-restart:
   options: [none, twenty, forty]
   right: forty
   misconceptions: { none: restart-without-wait, twenty: restart-without-wait }
+  section: probes#events
 
 first-runs-alone:
   kind: predict-run
@@ -50,6 +56,7 @@ first-runs-alone:
   options: [runs-unseen, runs-shown, none-runs]
   right: runs-unseen
   misconceptions: { runs-shown: status-is-live, none-runs: all-start-together }
+  section: containers-start-one-at-a-time
 
 phase-with-one:
   kind: predict-output
@@ -58,6 +65,7 @@ phase-with-one:
   options: [running, containercreating, pending]
   right: pending
   misconceptions: { running: one-container-is-enough, containercreating: one-container-is-enough }
+  section: running-and-ready
 
 bad-tag:
   kind: predict-run
@@ -66,6 +74,7 @@ bad-tag:
   options: [scheduling, image, admission]
   right: image
   misconceptions: { scheduling: not-running-is-not-scheduled, admission: refused-means-pending }
+  section: containers-start-one-at-a-time
 
 cut-watch:
   kind: predict-run
@@ -74,6 +83,7 @@ cut-watch:
   options: [bound-only, runs, other-node]
   right: bound-only
   misconceptions: { runs: scheduler-tells-kubelet, other-node: server-pushes-work }
+  section: on-the-node
 
 over-quota:
   kind: predict-output
@@ -82,6 +92,7 @@ over-quota:
   options: [pending, refused, waits]
   right: refused
   misconceptions: { pending: refused-means-pending, waits: refused-means-pending }
+  section: created-and-bound
 
 order:
   kind: order
@@ -90,6 +101,7 @@ order:
   steps: [started, pulled, ip, bound, stored]
   before: [[stored, bound], [bound, ip], [ip, pulled], [pulled, started]]
   misconception: ip-after-containers
+  section: containers-start-one-at-a-time
 
 gates:
   kind: order
@@ -99,6 +111,7 @@ gates:
   steps: [stored, admission, authentication, authorization]
   before: [[authentication, authorization], [authorization, admission], [admission, stored]]
   misconception: refused-means-pending
+  section: from-kubectl
 
 who-makes-pods:
   kind: match
@@ -112,3 +125,4 @@ who-makes-pods:
     binding: scheduler
     container: kubelet
   misconception: kubectl-makes-pods
+  section: created-and-bound

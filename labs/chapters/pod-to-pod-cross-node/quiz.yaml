@@ -5,6 +5,7 @@ without-tunnel:
   options: [silent, answered, translated]
   right: answered
   misconceptions: { silent: needs-an-overlay, translated: translated-between-pods }
+  section: when-routing-fails
 
 asks:
   claims: [003-54]
@@ -12,6 +13,7 @@ asks:
   options: [pod, both, gateway]
   right: gateway
   misconceptions: { pod: asks-for-the-pod, both: asks-for-the-pod }
+  section: when-routing-fails
 
 frame:
   claims: [003-53]
@@ -19,6 +21,7 @@ frame:
   options: [node, pod, bridge]
   right: node
   misconceptions: { pod: mac-of-the-end, bridge: mac-of-the-end }
+  section: when-routing-fails
 
 source:
   kind: predict-run
@@ -27,6 +30,7 @@ source:
   options: [node, pod, bridge]
   right: pod
   misconceptions: { node: translated-between-pods, bridge: translated-between-pods }
+  section: the-three-rules
 
 ttl:
   kind: number
@@ -35,6 +39,7 @@ ttl:
   unit: count
   right: 62
   misconceptions: [[60, pod-to-pod-same-node/bridge-is-a-stop]]
+  section: when-routing-fails
 
 missing-route:
   kind: predict-run
@@ -43,6 +48,7 @@ missing-route:
   options: [everybody, nobody, between]
   right: between
   misconceptions: { everybody: one-route-for-all, nobody: asks-for-the-pod }
+  section: when-routing-fails
 
 forwarding-off:
   kind: predict-run
@@ -51,6 +57,7 @@ forwarding-off:
   options: [answered, silent, slower]
   right: silent
   misconceptions: { answered: nodes-always-forward, slower: nodes-always-forward }
+  section: when-routing-fails
 
 outer:
   claims: [003-50]
@@ -58,6 +65,7 @@ outer:
   options: [nodes, pods, mixed]
   right: nodes
   misconceptions: { pods: outer-names-pods, mixed: outer-names-pods }
+  section: packet#across-nodes
 
 tunnel-mtu:
   kind: number
@@ -66,6 +74,7 @@ tunnel-mtu:
   unit: count
   right: 1450
   misconceptions: [[1500, tunnel-is-free]]
+  section: the-cost-a-smaller-mtu
 
 range:
   claims: [003-51]
@@ -73,6 +82,7 @@ range:
   options: [three, two, any]
   right: two
   misconceptions: { three: ranges-from-one, any: ranges-from-one }
+  section: ip-classes#nodes-pods-and-services
 
 aws:
   claims: [003-60, 003-67]
@@ -81,6 +91,7 @@ aws:
   options: [bridge, tunnel, route]
   right: route
   misconceptions: { bridge: pod-to-pod-same-node/always-a-bridge, tunnel: needs-an-overlay }
+  section: aws-load-balancers#method-3-the-clouds-own-network
 
 aws-pods:
   kind: number
@@ -89,15 +100,18 @@ aws-pods:
   unit: count
   right: 27
   misconceptions: [[3, pod-to-pod-same-node/as-many-as-addresses]]
+  section: aws-load-balancers#method-3-the-clouds-own-network
 
 smaller-network:
   claims: [003-50]
   source: https://www.rfc-editor.org/rfc/rfc7348
   options: [same, less, old]
   right: less
+  section: the-cost-a-smaller-mtu
 
 tunnel-port:
   claims: [003-50]
   source: https://www.rfc-editor.org/rfc/rfc7348
   options: [both, ping, neither]
   right: neither
+  section: the-cost-a-smaller-mtu

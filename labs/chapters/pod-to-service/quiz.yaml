@@ -5,6 +5,7 @@ arp:
   options: [service, gateway, pod]
   right: gateway
   misconceptions: { service: somebody-has-the-address, pod: client-sees-the-pod }
+  section: network-model#when-routing-fails
 
 log:
   kind: predict-run
@@ -13,6 +14,7 @@ log:
   options: [client, service, node]
   right: client
   misconceptions: { service: service-is-a-machine, node: service-is-a-machine }
+  section: when-a-pod-calls-itself
 
 answer:
   claims: [003-83, 003-101]
@@ -20,6 +22,7 @@ answer:
   options: [rule, pod, entry]
   right: entry
   misconceptions: { rule: every-packet-is-judged, pod: translated-late }
+  section: packet#conntrack
 
 memory:
   kind: predict-run
@@ -28,6 +31,7 @@ memory:
   options: [both, client-node, pod-node]
   right: client-node
   misconceptions: { both: all-nodes-remember, pod-node: translated-late }
+  section: packet#conntrack
 
 one-connection:
   kind: predict-run
@@ -36,6 +40,7 @@ one-connection:
   options: [spread, one-pod, idle]
   right: one-pod
   misconceptions: { spread: balances-requests, idle: balances-requests }
+  section: a-rule-change-does-not-move-a-running-flow
 
 six-connections:
   kind: predict-run
@@ -44,6 +49,7 @@ six-connections:
   options: [several, one, in-turn]
   right: several
   misconceptions: { one: client-is-remembered, in-turn: kube-proxy/always-chance }
+  section: more-than-one-backend
 
 no-pods:
   kind: predict-run
@@ -52,6 +58,7 @@ no-pods:
   options: [silence, unknown, refused]
   right: refused
   misconceptions: { silence: silence-means-no-pods, unknown: silence-means-no-pods }
+  section: more-than-one-backend
 
 hung:
   kind: predict-run
@@ -60,6 +67,7 @@ hung:
   options: [still, removed, restarted]
   right: still
   misconceptions: { removed: ready-means-well, restarted: ready-means-well }
+  section: probes#readiness-should-this-pod-get-traffic
 
 last-ending:
   kind: predict-run
@@ -68,6 +76,7 @@ last-ending:
   options: [refused, still-sent, waits]
   right: still-sent
   misconceptions: { refused: terminating-gets-nothing, waits: terminating-gets-nothing }
+  section: more-than-one-backend
 
 made-again:
   kind: predict-run
@@ -76,6 +85,7 @@ made-again:
   options: [same, another, none]
   right: another
   misconceptions: { same: address-is-forever, none: address-is-forever }
+  section: service-discovery#when-the-address-changes
 
 rules:
   kind: number
@@ -84,6 +94,7 @@ rules:
   unit: count
   right: 11
   misconceptions: [[1, one-rule-per-service], [3, one-rule-per-service]]
+  section: iptables-mode-a-list-of-rules
 
 old-udp:
   claims: [003-197]
@@ -91,3 +102,4 @@ old-udp:
   options: [stays, removed, client]
   right: removed
   misconceptions: { stays: every-packet-is-judged, client: client-sees-the-pod }
+  section: a-rule-change-does-not-move-a-running-flow

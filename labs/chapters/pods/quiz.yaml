@@ -5,6 +5,7 @@ special-container:
   options: [volume, sandbox, first]
   right: sandbox
   misconceptions: { volume: a-volume-runs, first: containers-have-their-own-ip }
+  section: the-sandbox-holds-the-pod-together
 
 processes:
   kind: predict-run
@@ -37,6 +38,7 @@ pid-one:
   options: [pause, app, own]
   right: pause
   misconceptions: { app: pid-is-shared, own: pid-is-shared }
+  section: the-sandbox-holds-the-pod-together
 
 volume:
   claims: [000-48, 001-77]
@@ -44,6 +46,7 @@ volume:
   options: [yes, no, read-only]
   right: no
   misconceptions: { yes: volumes-are-everywhere, read-only: volumes-are-everywhere }
+  section: volumes-are-shared-by-choice
 
 bare-deleted:
   claims: [000-49]
@@ -51,6 +54,7 @@ bare-deleted:
   options: [nobody, somebody, kubelet]
   right: nobody
   misconceptions: { somebody: somebody-restores-it, kubelet: somebody-restores-it }
+  section: first-steps#summary
 
 exit-zero:
   kind: predict-run
@@ -72,6 +76,7 @@ exit-zero-never:
   options: [running, succeeded, completed]
   right: succeeded
   misconceptions: { running: exit-ends-the-pod, completed: exit-ends-the-pod }
+  section: jobs#a-job-runs-a-pod-to-completion
 
 scaled:
   kind: number
@@ -113,6 +118,7 @@ dead-node:
   options: [moved, new-pod, nothing]
   right: new-pod
   misconceptions: { moved: pod-moves, nothing: somebody-restores-it }
+  section: deployments#lost-pods-are-replaced
 
 crash-ip:
   kind: predict-run
@@ -169,6 +175,7 @@ whose-name:
   options: [all, itself, nobody]
   right: itself
   misconceptions: { all: pod-name-resolves, nobody: pod-name-resolves }
+  section: shared-memory
 
 ready-needs-all:
   claims: [000-37]
@@ -201,17 +208,20 @@ who-shares:
   options: [pod, container]
   pairs: { net: pod, pid: container, uts: pod, mnt: container }
   misconception: pid-is-shared
+  section: five-shared-resources
 
 shared-memory:
   claims: [000-46]
   source: https://kubernetes.io/docs/concepts/workloads/pods/
   options: [pod, node, creator]
   right: pod
+  section: shared-memory
 
 two-volumes:
   source: https://kubernetes.io/docs/concepts/storage/volumes/
   options: [path, names, processes]
   right: names
+  section: volumes-are-shared-by-choice
 
 lost-uploads:
   source: https://kubernetes.io/docs/concepts/storage/volumes/
@@ -249,6 +259,7 @@ stuck-at-init:
   source: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
   options: [settings, download, server]
   right: download
+  section: init-containers
 
 share-the-log:
   kind: fix

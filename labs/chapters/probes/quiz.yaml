@@ -59,6 +59,7 @@ mechanisms:
   options: [exec, ping, grpc, httpGet, log, tcpSocket]
   right: [exec, grpc, httpGet, tcpSocket]
   misconceptions: { ping: reachable-means-healthy, grpc: three-mechanisms, log: repairs-everything }
+  section: four-ways-to-check
 
 no-probes:
   claims: [002-53]
@@ -128,6 +129,7 @@ effects:
     startup-fails: restart
     all-succeed: nothing
   misconception: repairs-everything
+  section: what-probes-cannot-repair
 
 never-policy:
   kind: predict-run
@@ -223,6 +225,7 @@ order-of-a-restart:
     - [kill, new-container]
     - [new-container, startup-succeeds]
   misconception: one-failure-is-enough
+  section: how-long-detection-takes
 
 redirect:
   kind: predict-output
@@ -231,6 +234,7 @@ redirect:
   options: [fails, warns, succeeds]
   right: succeeds
   misconceptions: { fails: redirect-fails, warns: redirect-fails }
+  section: liveness-should-this-container-be-restarted
 
 tcp-on-a-hung-app:
   kind: predict-run
@@ -263,6 +267,7 @@ budget-field:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
   right: [failureThreshold, startupProbe.failureThreshold]
   misconceptions: [[initialDelaySeconds, delay-instead-of-startup], [timeoutSeconds, timeout-cures]]
+  section: startup-has-it-finished-starting
 
 pod-ip:
   claims: [002-54]
@@ -270,6 +275,7 @@ pod-ip:
   options: [blocked, answered, rerouted]
   right: answered
   misconceptions: { blocked: not-ready-is-unreachable, rerouted: service-owns-the-pod-ip }
+  section: readiness-should-this-pod-get-traffic
 
 database-down:
   kind: predict-run
@@ -304,6 +310,7 @@ default-threshold:
   unit: count
   right: 3
   misconceptions: [[1, one-failure-is-enough]]
+  section: how-long-detection-takes
 
 same-pod:
   claims: [002-51]
@@ -311,6 +318,7 @@ same-pod:
   options: [new-pod, same, same-node-new-ip]
   right: same
   misconceptions: { new-pod: liveness-moves-the-pod, same-node-new-ip: liveness-moves-the-pod }
+  section: liveness-should-this-container-be-restarted
 
 ready-is-not-healthy:
   claims: [003-75]
@@ -318,6 +326,7 @@ ready-is-not-healthy:
   options: [a-third-fail, none-fail, all-fail]
   right: a-third-fail
   misconceptions: { none-fail: service-knows-health, all-fail: one-pod-breaks-the-service }
+  section: readiness-should-this-pod-get-traffic
 
 what-liveness-asks:
   claims: [002-50]
@@ -325,6 +334,7 @@ what-liveness-asks:
   options: [database, own-loop, neighbours]
   right: own-loop
   misconceptions: { database: liveness-checks-dependencies, neighbours: liveness-checks-dependencies }
+  section: what-probes-cannot-repair
 
 longest-wait:
   claims: [002-16]
@@ -333,6 +343,7 @@ longest-wait:
   options: [no-wait, no-limit, five-minutes]
   right: five-minutes
   misconceptions: { no-wait: restart-without-wait, no-limit: backoff-without-limit }
+  section: events
 
 who-asks:
   claims: [004-72, 002-47]
@@ -341,11 +352,13 @@ who-asks:
   options: [kubelet, api-server, kube-proxy]
   right: kubelet
   misconceptions: { api-server: control-plane-probes, kube-proxy: service-knows-health }
+  section: probes#
 
 wrong-path:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
   options: [port, path, delay]
   right: path
+  section: events
 
 readiness-does-not-shield:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
@@ -373,6 +386,7 @@ readiness-does-not-shield:
 short-budget:
   options: [liveness, timeout, budget]
   right: budget
+  section: startup-has-it-finished-starting
   run:
     cluster: { workers: 1 }
     commands:

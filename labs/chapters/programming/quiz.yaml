@@ -3,6 +3,7 @@ create-twice:
   options: [fails, same, second]
   right: fails
   misconceptions: { same: create-is-idempotent }
+  section: api-server#storage
   run:
     cluster: { workers: 1 }
     commands:
@@ -20,6 +21,7 @@ read-outside-the-loop:
   options: [second, none, last]
   right: none
   misconceptions: { second: conflicts-pass }
+  section: etcd#concurrent-writes-and-resourceversion
   run:
     cluster: { workers: 1 }
     commands:
@@ -42,6 +44,7 @@ two-patches:
   options: [later, conflict, both]
   right: both
   misconceptions: { later: patch-replaces }
+  section: the-schema-protects-your-data
   run:
     cluster: { workers: 1 }
     commands:
@@ -60,6 +63,7 @@ status-on-the-main-path:
   options: [ignored, stored, refused]
   right: ignored
   misconceptions: { stored: status-is-a-field }
+  section: troubleshooting
   run:
     cluster: { workers: 1 }
     commands:
@@ -80,6 +84,7 @@ patch-a-counter:
     - conflict
   right: lost
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/#patch-and-apply
+  section: etcd#lost-updates
 
 one-watch:
   options:
@@ -88,3 +93,4 @@ one-watch:
     - collector
   right: change
   source: https://book.kubebuilder.io/reference/watching-resources
+  section: controllers#the-reconcile-loop

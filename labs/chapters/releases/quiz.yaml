@@ -3,7 +3,7 @@ ready-but-broken:
   options: [finishes, stalls, undoes]
   right: finishes
   misconceptions: { stalls: rollout-sees-errors }
-  section: choose-a-strategy
+  section: releases#
   run:
     setup:
       - apply:
@@ -107,6 +107,7 @@ removed-version:
   options: [error, converted, warning]
   right: error
   misconceptions: { converted: removed-versions-are-converted }
+  section: install#removed-apis
   run:
     cluster: { workers: 1 }
     commands:
@@ -117,21 +118,25 @@ existing-objects:
   source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
   options: [deleted, frozen, remains]
   right: remains
+  section: removed-apis
 
 weights:
   source: https://gateway-api.sigs.k8s.io/reference/spec/
   options: [percent, fifth, half]
   right: fifth
+  section: by-weighted-routes
 
 tiny-share:
   source: https://kubernetes.io/docs/concepts/workloads/management/
   options: [route, replicas, surge]
   right: route
+  section: by-weighted-routes
 
 never-mixed:
   source: https://kubernetes.io/docs/concepts/workloads/management/
   options: [canary, rolling, blue-green]
   right: blue-green
+  section: blue-green
 
 stable-promise:
   source: https://kubernetes.io/docs/reference/using-api/deprecation-policy/
@@ -142,6 +147,7 @@ shared-data:
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   options: [broken, restored, refused]
   right: broken
+  section: keep-the-way-back-open
 
 early-green:
   options: [newest, both, rollout]
@@ -187,6 +193,7 @@ missing-weight:
   options: [most, invalid, first]
   right: most
   source: https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/
+  section: by-weighted-routes
 
 testers-miss-the-canary:
   options: [order, path, weight]

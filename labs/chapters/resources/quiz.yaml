@@ -144,6 +144,7 @@ only-limits:
   kind: predict-run
   options: [guaranteed, burstable, best]
   right: guaranteed
+  section: values-that-you-did-not-write
   run:
     cluster:
       nodes:
@@ -172,16 +173,19 @@ units:
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   options: [mega, mebi, milli]
   right: milli
+  section: pending-the-requests-do-not-fit
 
 killed-or-evicted:
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   options: [limit, request, threshold]
   right: limit
+  section: oomkilled-a-container-reaches-its-limit
 
 after-eviction:
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
   options: [restart, replace, move]
   right: replace
+  section: evicted-the-node-runs-short
 
 new-limit-range:
   source: https://kubernetes.io/docs/concepts/policy/limit-range/
@@ -247,15 +251,18 @@ limit-becomes-request:
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   options: [limits, copied, cpu]
   right: copied
+  section: values-that-you-did-not-write
 
 heap-fills-the-limit:
   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   options: [request, heap, limit]
   right: limit
+  section: working-set
 
 evicted-below-limit:
   options: [limit, request, class]
   right: request
+  section: evicted-the-node-runs-short
   run:
     cluster:
       nodes:

@@ -5,6 +5,7 @@ label-wakes:
   options: [next-round, at-once, never]
   right: at-once
   misconceptions: { next-round: polls, never: gives-up }
+  section: what-wakes-a-waiting-pod
 
 better-node:
   kind: predict-run
@@ -13,6 +14,7 @@ better-node:
   options: [stays, moves, restarted]
   right: stays
   misconceptions: { moves: rebalances, restarted: moves-pods }
+  section: bind-one-write-to-the-api-server
 
 tie:
   kind: predict-run
@@ -21,6 +23,7 @@ tie:
   options: [first-name, least-load, random]
   right: random
   misconceptions: { first-name: first-name-wins-ties, least-load: least-load-breaks-ties }
+  section: score-which-node-is-best
 
 what-is-filtered:
   claims: [001-48, 004-44]
@@ -28,6 +31,7 @@ what-is-filtered:
   options: [nodes, pods, containers]
   right: nodes
   misconceptions: { pods: filters-pods, containers: splits-a-pod }
+  section: filter-which-nodes-can-run-the-pod
 
 configured:
   claims: [001-53]
@@ -36,6 +40,7 @@ configured:
   options: [policy, profiles, node-annotations]
   right: profiles
   misconceptions: { policy: policy-file, node-annotations: policy-file }
+  section: tuning
 
 tries-in-silence:
   kind: number
@@ -44,6 +49,7 @@ tries-in-silence:
   unit: count
   right: 1
   misconceptions: [[180, tries-every-second], [3, polls]]
+  section: what-wakes-a-waiting-pod
 
 hungry-node:
   kind: predict-run
@@ -52,6 +58,7 @@ hungry-node:
   options: [frugal, hungry, either]
   right: either
   misconceptions: { frugal: use-decides, hungry: fullest-wins }
+  section: filter-which-nodes-can-run-the-pod
 
 taint-and-running:
   kind: predict-run
@@ -75,6 +82,7 @@ scored-nodes:
   unit: count
   right: 3
   misconceptions: [[4, every-node-is-scored]]
+  section: score-which-node-is-best
 
 preference-closed:
   claims: [001-50, 004-52]
@@ -82,6 +90,7 @@ preference-closed:
   options: [elsewhere, waits, forced]
   right: elsewhere
   misconceptions: { waits: preference-is-a-guarantee, forced: node-name-is-a-wish }
+  section: node-affinity
 
 heals-without:
   kind: predict-run
@@ -90,6 +99,7 @@ heals-without:
   options: [hangs-on, moved, restarted]
   right: restarted
   misconceptions: { hangs-on: looks-after-pods, moved: moves-pods }
+  section: pod-creation#what-the-kubelet-does
 
 replaced:
   claims: [001-59]
@@ -97,6 +107,7 @@ replaced:
   options: [moved, new-pod, same-again]
   right: new-pod
   misconceptions: { moved: moves-pods, same-again: same-pod-again }
+  section: bind-one-write-to-the-api-server
 
 order:
   kind: order
@@ -105,6 +116,7 @@ order:
   steps: [started, bound, created, sandbox, chosen]
   before: [[created, chosen], [chosen, bound], [bound, sandbox], [sandbox, started]]
   misconception: starts-containers
+  section: one-pod-three-steps
 
 filter-or-score:
   kind: match
@@ -114,6 +126,7 @@ filter-or-score:
   options: [filter, score]
   pairs: { cordon: filter, prefer-taint: score, host-port: filter, image-there: score, room-left: score }
   misconception: every-node-is-scored
+  section: score-which-node-is-best
 
 two-big-containers:
   claims: [000-07, 001-74, 002-12]
@@ -121,6 +134,7 @@ two-big-containers:
   options: [split, placed, pending]
   right: pending
   misconceptions: { split: splits-a-pod, placed: use-decides }
+  section: one-pod-three-steps
 
 ports-run-out:
   kind: number
@@ -139,6 +153,7 @@ ports-run-out:
       unit: count
       right: 2
       misconceptions: [[0, other-pods-do-not-count]]
+  section: filter-which-nodes-can-run-the-pod
 
 tolerates-all:
   kind: predict-run
@@ -155,3 +170,4 @@ cut-off:
   options: [pending, runs, late]
   right: runs
   misconceptions: { pending: calls-the-kubelet, late: polls }
+  section: bind-one-write-to-the-api-server

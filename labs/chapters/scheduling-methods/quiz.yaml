@@ -5,6 +5,7 @@ dynamic:
   options: [moves, stays, new-pods]
   right: stays
   misconceptions: { moves: dynamic-by-default, new-pods: scheduler/looks-after-pods }
+  section: scheduler#tuning
 
 foreign-guest:
   kind: predict-run
@@ -83,6 +84,7 @@ resize-fits:
   options: [refused, grows, restarted]
   right: grows
   misconceptions: { refused: requests-are-fixed, restarted: resize-restarts }
+  section: autoscaling#right-size-pods-the-vpa
 
 resize-waits:
   claims: [002-68]
@@ -97,6 +99,7 @@ descheduler-places:
   options: [sleeping, nowhere, busy]
   right: busy
   misconceptions: { sleeping: descheduler-places, nowhere: victims-wait }
+  section: tuning
 
 same-priority:
   kind: predict-run
@@ -105,6 +108,7 @@ same-priority:
   options: [waits, evicts, shares]
   right: waits
   misconceptions: { evicts: equals-preempt, shares: scheduler/use-decides }
+  section: when-the-cluster-is-full
 
 victims:
   kind: number
@@ -123,6 +127,7 @@ victims:
       unit: count
       right: 3
       misconceptions: [[4, preemption-clears-the-node]]
+  section: when-the-cluster-is-full
 
 closed-zone:
   kind: number
@@ -137,6 +142,7 @@ closed-zone:
       unit: count
       right: 2
       misconceptions: [[6, closed-zones-do-not-count]]
+  section: topology-spread
 
 allocatable:
   kind: number
@@ -149,6 +155,7 @@ allocatable:
   variants:
     - { facts: { kept: 0.5, right: 7 }, unit: count, right: 7, misconceptions: [[8, capacity-is-for-pods]] }
     - { facts: { kept: 1.5, right: 5 }, unit: count, right: 5, misconceptions: [[8, capacity-is-for-pods]] }
+  section: scheduler#filter-which-nodes-can-run-the-pod
 
 zero-points:
   claims: [002-75]
@@ -156,6 +163,7 @@ zero-points:
   options: [waits, placed, default]
   right: placed
   misconceptions: { waits: score-excludes, default: plugins-are-uploaded }
+  section: scheduler#score-which-node-is-best
 
 how-it-gets-in:
   claims: [002-75]
@@ -164,6 +172,7 @@ how-it-gets-in:
   options: [uploaded, each-node, compiled]
   right: compiled
   misconceptions: { uploaded: plugins-are-uploaded, each-node: plugins-are-uploaded }
+  section: scheduler#tuning
 
 which-field:
   kind: match
@@ -191,6 +200,7 @@ who-isolates:
     network-policy: network-plugin
     runtime-class: container-runtime
   misconception: scheduler-isolates
+  section: isolation#eight-boundaries
 
 apart:
   kind: predict-run
@@ -199,11 +209,13 @@ apart:
   options: [cut-off, same-node-only, reached]
   right: reached
   misconceptions: { cut-off: scheduler-isolates, same-node-only: scheduler-isolates }
+  section: isolation#namespaces-are-the-starting-point
 
 wrong-effect:
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
   options: [value, effect, key]
   right: effect
+  section: dedicate-nodes
 
 either-term:
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/

@@ -3,6 +3,7 @@ list-without-get:
   options: [refused, names, values]
   right: values
   misconceptions: { names: list-shows-only-names }
+  section: through-the-api
   run:
     commands:
       - &secret kubectl create secret generic db --from-literal=password=marmalade
@@ -15,6 +16,7 @@ pod-without-permission:
   options: [refused, stuck, runs]
   right: runs
   misconceptions: { refused: pods-need-their-authors-permission, stuck: pods-need-their-authors-permission }
+  section: through-the-api
   run:
     commands:
       - sleep 2
@@ -32,6 +34,7 @@ old-annotation:
   options: [old, new, gone]
   right: old
   misconceptions: { new: a-change-replaces-every-copy }
+  section: in-the-manifest
   run:
     commands:
       - "echo '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: marmalade}}' | kubectl apply -f -"
@@ -43,6 +46,7 @@ after-the-flag:
   options: [plain, encrypted, unreadable]
   right: plain
   misconceptions: { encrypted: encryption-covers-existing-secrets }
+  section: in-etcd
   run:
     cluster: { workers: 1, kubeadm: true }
     commands:
@@ -63,23 +67,29 @@ kubelet-credentials:
   source: https://kubernetes.io/docs/reference/access-authn-authz/node/
   options: [own, namespaces, all]
   right: own
+  section: on-the-node
 pushed-to-git:
   source: https://kubernetes.io/docs/concepts/security/secrets-good-practices/
   options: [delete, change, encrypt]
   right: change
+  section: in-the-manifest
 read-the-prefixes:
   source: &encryption https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/
   options: [remove, rewrite, wait]
   right: rewrite
+  section: rotate-a-key
 stolen-backup:
   source: *encryption
   options: [backup, lister, root]
   right: backup
+  section: in-etcd
 read-the-token:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
   options: [unauthorized, forbidden, listed]
   right: unauthorized
+  section: short-lived-tokens
 synced-secret:
   source: https://external-secrets.io/latest/
   options: [git, etcd, node]
   right: git
+  section: kms-and-external-stores

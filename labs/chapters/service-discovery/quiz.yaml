@@ -4,6 +4,7 @@ four:
   options: [four-ways, layer-four, four-steps]
   right: layer-four
   misconceptions: { four-ways: every-service-appears, four-steps: tcp-at-once }
+  section: troubleshooting
 
 empty-namespace:
   kind: predict-run
@@ -12,6 +13,7 @@ empty-namespace:
   options: [more, only-kubernetes, none]
   right: only-kubernetes
   misconceptions: { more: every-service-appears, none: links-off-hides-all }
+  section: environment-variables
 
 port-variable:
   kind: predict-output
@@ -20,6 +22,7 @@ port-variable:
   options: [number, nothing, url]
   right: url
   misconceptions: { number: port-is-a-number, nothing: port-is-a-number }
+  section: environment-variables
 
 udp-service:
   claims: [000-31]
@@ -27,6 +30,7 @@ udp-service:
   options: [udp, tcp, no-variables]
   right: udp
   misconceptions: { tcp: variables-need-tcp, no-variables: variables-need-tcp }
+  section: environment-variables
 
 late-service:
   kind: predict-run
@@ -35,6 +39,7 @@ late-service:
   options: [there, missing, empty]
   right: missing
   misconceptions: { there: variables-follow, empty: variables-follow }
+  section: environment-variables
 
 after-restart:
   claims: [000-29]
@@ -42,6 +47,7 @@ after-restart:
   options: [missing, only-for-new, there]
   right: there
   misconceptions: { missing: needs-a-new-pod, only-for-new: needs-a-new-pod }
+  section: environment-variables
 
 links-off:
   kind: predict-run
@@ -50,6 +56,7 @@ links-off:
   options: [found, missing, by-address]
   right: found
   misconceptions: { missing: links-off-stops-names, by-address: links-off-stops-names }
+  section: environment-variables
 
 without-names:
   kind: predict-run
@@ -58,6 +65,7 @@ without-names:
   options: [neither, by-address, both]
   right: by-address
   misconceptions: { neither: service-needs-names, both: names-never-age }
+  section: debug-a-path
 
 other-namespace:
   claims: [000-17]
@@ -65,6 +73,7 @@ other-namespace:
   options: [web, neither, web-default]
   right: web-default
   misconceptions: { web: short-name-everywhere, neither: every-service-appears }
+  section: environment-variables
 
 who-answers:
   claims: [000-17, 000-30]
@@ -73,6 +82,7 @@ who-answers:
   options: [kubedns, coredns, etcd]
   right: coredns
   misconceptions: { kubedns: kubedns-answers, etcd: etcd/discovery }
+  section: coredns-and-the-corefile
 
 open-connection:
   kind: predict-run
@@ -81,6 +91,7 @@ open-connection:
   options: [goes-on, breaks, other-pod]
   right: goes-on
   misconceptions: { breaks: connections-need-the-service, other-pod: connections-need-the-service }
+  section: kube-proxy#a-rule-change-does-not-move-a-running-flow
 
 time-to-live:
   kind: number
@@ -90,6 +101,7 @@ time-to-live:
   right: 30
   tolerance: 1
   misconceptions: [[0, names-never-age]]
+  section: when-the-address-changes
 
 cut-off:
   kind: predict-output
@@ -98,6 +110,7 @@ cut-off:
   options: [cut-off, in-parts, again-by-tcp]
   right: again-by-tcp
   misconceptions: { cut-off: dns-is-udp, in-parts: rest-follows }
+  section: when-lookups-fail
 
 layers:
   kind: match
@@ -107,3 +120,4 @@ layers:
   options: [no-network, transport, application]
   pairs: { read-variable: no-network, ask-dns: application, connect: transport, request: application }
   misconception: variables-need-tcp
+  section: troubleshooting

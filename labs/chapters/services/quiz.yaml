@@ -3,6 +3,7 @@ pods-replaced:
   options: [changes, stays, lost]
   right: stays
   misconceptions: { changes: address-follows-the-pods }
+  section: how-a-service-tracks-its-pods
   run:
     commands:
       - kubectl run client --image=busybox:1.37 -- sleep 86400
@@ -55,6 +56,7 @@ which-port:
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   options: [port, target, node]
   right: port
+  section: create-a-service
 
 no-target-port:
   kind: predict-run
@@ -118,6 +120,7 @@ other-namespace:
   options: [short, qualified, impossible]
   right: qualified
   misconceptions: { impossible: namespaces-block-traffic }
+  section: call-it-by-name
   run:
     commands:
       - kubectl run client --image=busybox:1.37 -- sleep 86400
@@ -188,11 +191,13 @@ read-the-ports:
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   options: [service, node, pod]
   right: node
+  section: reach-a-service-from-outside
 
 database-type:
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   options: [cluster, node, balancer]
   right: cluster
+  section: choose-an-entry-point
 
 scale-up:
   source: https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/
@@ -232,11 +237,13 @@ read-the-endpoints:
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
   options: [selector, client, target]
   right: target
+  section: when-a-service-does-not-respond
 
 read-the-labels:
   source: https://kubernetes.io/docs/concepts/services-networking/service/
   options: [missing, extra, owner]
   right: missing
+  section: when-a-service-does-not-respond
 
 node-port-inside:
   options: [type, port, target]

@@ -50,6 +50,7 @@ empty-dir:
   options: [there, same-node, empty]
   right: empty
   misconceptions: { there: empty-dir-keeps-data, same-node: empty-dir-keeps-data }
+  section: pods#what-a-restart-keeps
 
 balanced-inside:
   claims: [001-68]
@@ -57,6 +58,7 @@ balanced-inside:
   options: [nobody, both, one]
   right: both
   misconceptions: { nobody: balancers-stand-outside, one: balancers-stand-outside }
+  section: services#call-it-by-name
 
 alias:
   kind: predict-output
@@ -65,6 +67,7 @@ alias:
   options: [address, name, cluster-ip]
   right: name
   misconceptions: { address: external-name-forwards, cluster-ip: external-name-forwards }
+  section: inside-or-outside-the-cluster
 
 alias-of-an-address:
   claims: [001-71]
@@ -72,6 +75,7 @@ alias-of-an-address:
   options: [nothing, address, proxy]
   right: nothing
   misconceptions: { address: external-name-takes-addresses, proxy: external-name-forwards }
+  section: inside-or-outside-the-cluster
 
 two-lists:
   kind: number
@@ -116,6 +120,7 @@ members:
   right: 1
   misconceptions: [[3, members-start-together]]
   variants: []
+  section: order
 
 new-address:
   claims: [004-60]
@@ -141,6 +146,7 @@ force:
   options: [ends, runs-on, restarted]
   right: runs-on
   misconceptions: { ends: force-ends-the-process, restarted: waiting-is-a-fault }
+  section: at-most-one-pod-per-identity
 
 no-database:
   claims: [001-70]
@@ -149,6 +155,7 @@ no-database:
   options: [zabbix, mysql, zookeeper]
   right: zabbix
   misconceptions: { mysql: data-belongs-outside, zookeeper: data-belongs-outside }
+  section: inside-or-outside-the-cluster
 
 fits:
   kind: match
@@ -163,6 +170,7 @@ fits:
     address: slice
     name: external-name
   misconception: data-belongs-outside
+  section: what-has-to-survive
 
 read-the-members:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
@@ -252,6 +260,7 @@ broken-update:
 members-without-names:
   options: [headless, link, selector]
   right: link
+  section: a-statefulset-gives-each-replica-an-identity
   run:
     cluster: { workers: 1 }
     commands:

@@ -132,6 +132,7 @@ binding-mode:
   source: https://kubernetes.io/docs/concepts/storage/storage-classes/
   options: [wait, many, retain]
   right: wait
+  section: where-a-volume-comes-from
 
 larger-volume:
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
@@ -147,6 +148,7 @@ who-mounts:
   source: https://kubernetes-csi.github.io/docs/deploying.html
   options: [node, controller, class]
   right: node
+  section: pod-creation#troubleshooting
 
 empty-class:
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
@@ -157,11 +159,13 @@ read-the-claim:
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
   options: [consumer, class, size]
   right: class
+  section: troubleshooting
 
 read-the-owner:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   options: [mode, image, group]
   right: group
+  section: file-ownership
 
 rollout-waits-for-claim:
   options: [order, bound, volume]

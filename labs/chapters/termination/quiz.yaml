@@ -6,6 +6,7 @@ default-grace:
   unit: s
   right: 30
   misconceptions: [[10, grace-is-always-used], [0, term-always-ends]]
+  section: the-grace-period
   run:
     setup: &stubborn
       - kubectl run app --image=workbook.example/web-app:1.0 --labels=app=app --env=IGNORE_SIGNALS=TERM
@@ -93,6 +94,7 @@ forced-process:
   options: [may-run-on, gone, waits]
   right: may-run-on
   misconceptions: { gone: force-kills, waits: object-goes-first }
+  section: what-survives
   run:
     setup: *stubborn
     steps:
@@ -110,6 +112,7 @@ empty-dir:
   options: [kept, kept-on-node, gone]
   right: gone
   misconceptions: { kept: volumes-survive, kept-on-node: volumes-survive }
+  section: what-survives
   run:
     files:
       pod.yaml: |
@@ -160,6 +163,7 @@ order:
   steps: [object-gone, term, exit, hook, timestamp]
   before: [[timestamp, hook], [hook, term], [term, exit], [exit, object-gone]]
   misconception: term-before-hook
+  section: the-grace-period
   run:
     files:
       pod.yaml: |
@@ -191,7 +195,7 @@ sidecars:
   steps: [proxy, logger, app]
   before: [[app, logger], [logger, proxy]]
   misconception: same-order-as-start
-  section: what-survives
+  section: sidecars-stop-last
   run:
     files:
       pod.yaml: |
@@ -224,6 +228,7 @@ killed-code:
   unit: count
   right: 137
   misconceptions: [[143, term-always-ends], [0, nothing-is-lost]]
+  section: the-grace-period
   run:
     setup: *stubborn
     steps:
@@ -238,6 +243,7 @@ only-terminating:
   options: [refused, waits, answered]
   right: answered
   misconceptions: { refused: terminating-gets-nothing, waits: terminating-gets-nothing }
+  section: kube-proxy#more-than-one-backend
   run:
     setup: *stubborn
     steps:
@@ -286,6 +292,7 @@ endpoint:
   options: [marked, removed, unchanged]
   right: marked
   misconceptions: { removed: endpoint-before-signal, unchanged: longer-grace-helps }
+  section: terminating
   run:
     setup: *stubborn
     steps:
@@ -300,6 +307,7 @@ stop-signal:
   options: [term, quit, kill]
   right: quit
   misconceptions: { term: always-term, kill: force-kills }
+  section: when-the-signal-does-not-arrive
 
 who-closes:
   claims: [002-27]
@@ -307,6 +315,7 @@ who-closes:
   options: [kubelet, proxy, program]
   right: program
   misconceptions: { kubelet: kubernetes-cleans-up, proxy: kubernetes-cleans-up }
+  section: the-grace-period
 
 hook-without-sleep:
   source: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/
@@ -318,11 +327,12 @@ pause-too-long:
   source: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/
   options: [grace, hook, signal]
   right: grace
+  section: the-grace-period
 
 helper-gone:
   options: [together, order, network]
   right: together
-  section: what-survives
+  section: sidecars-stop-last
   run:
     files:
       pod.yaml: |

@@ -38,10 +38,11 @@ function Reread({ missed }: Pick<Props, "missed">): ReactNode {
   const isOnePage = new Set(missed.map((id) => questionIndex[id]?.page)).size === 1;
   const places = missed.flatMap((id) => {
     const { page: pageId = "", section } = questionIndex[id] ?? {};
-    const page = currentPageOf(pageId);
+    const page = currentPageOf(section?.page ?? pageId);
     if (page === undefined) return [];
     if (section === undefined) return [{ to: `${page.path}#summary`, title: page.title }];
-    const title = isOnePage ? section.title : `${shortTitle(page.title)} › ${section.title}`;
+    const needsPage = section.anchor !== "" && (!isOnePage || section.page !== pageId);
+    const title = needsPage ? `${shortTitle(page.title)} › ${section.title}` : section.title;
     return [{ to: `${page.path}#${section.anchor}`, title }];
   });
   const rows = [...new Map(places.map(({ to, title }) => [to, title]))]

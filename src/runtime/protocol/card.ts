@@ -184,8 +184,6 @@ export interface QuizCard {
   readonly hashes: Readonly<Record<string, string>>;
   /** The questions that have a recorded run. */
   readonly runs: Readonly<Record<string, { readonly hasSituation: boolean }>>;
-  /** By question, the id of the heading under which the book explains it. */
-  readonly sections: Readonly<Record<string, string>>;
   /** The questions that the book shows apart from the others. */
   readonly apart: readonly string[];
   readonly words: Readonly<Record<string, ItemWords>>;

@@ -19,11 +19,15 @@ export function linkLesson({ section, lab }: StoredLesson, pages: readonly Page[
 }
 
 export function linkSection(section: string, pages: readonly Page[]): Link {
-  const [id, anchor] = section.split("#");
+  const [id, anchor = ""] = section.split("#");
   const page = pages.find((candidate) => candidate.id === id);
   if (page === undefined) throw new Error(`The book has no page for the section ${section}.`);
-  if (anchor === "") return { name: page.title, url: page.path };
-  const title = new RegExp(String.raw`^#+ (.+) \{/\* #${anchor} \*/\}$`, "m").exec(page.text)?.[1];
+  const title = titleOfSection(page, anchor);
   if (title === undefined) throw new Error(`The book has no section ${section}.`);
-  return { name: title.replaceAll("`", ""), url: `${page.path}#${anchor}` };
+  return { name: title.replaceAll("`", ""), url: anchor === "" ? page.path : `${page.path}#${anchor}` };
+}
+
+/** An empty anchor stands for the whole page. */
+export function titleOfSection({ title, text }: Page, anchor: string): string | undefined {
+  return anchor === "" ? title : new RegExp(String.raw`^#+ (.+) \{/\* #${anchor} \*/\}$`, "m").exec(text)?.[1];
 }

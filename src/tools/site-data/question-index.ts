@@ -1,7 +1,7 @@
 import { quizzes, wordsFrom } from "@workbook/labs";
 import type { ListedQuestion } from "../../ui/contents/book.ts";
 import { type Page, pageOfChapter } from "./book.ts";
-import { HEADING_ID } from "./chapter-blocks.ts";
+import { titleOfSection } from "./lessons.ts";
 import { type PlacedQuestion, questionsIn, unplacedQuestions } from "./placement.ts";
 
 /** An English stem that cannot be answered without reading its options. */
@@ -15,7 +15,7 @@ export function makeQuestionIndex(pages: readonly Page[]): Readonly<Record<strin
     {
       kind: item.kind,
       page: page.id,
-      section: sectionOf({ chapter, item }, page),
+      section: sectionOf({ chapter, item }, page, pages),
       needsOptions: REFERS_TO_OPTIONS.test(english[chapter]?.[item.id]?.stem ?? "") || undefined,
     },
   ];
@@ -27,16 +27,18 @@ export function makeQuestionIndex(pages: readonly Page[]): Readonly<Record<strin
   );
 }
 
-/** The section that the question names, or else the first that cites one of its claims. */
-function sectionOf({ chapter, item }: Omit<PlacedQuestion, "isNotes">, page: Page): ListedQuestion["section"] {
-  const sections = page.text.split(/^#{2,3} /m).flatMap((text) => {
-    const [heading = ""] = text.split("\n", 1);
-    const anchor = HEADING_ID.exec(heading)?.[1];
-    return anchor === undefined ? [] : [{ anchor, title: heading.replace(HEADING_ID, ""), text }];
-  });
+/** A question's `section` is `ANCHOR` on the page that asks it, `PAGE#ANCHOR`, or `PAGE#` for a page's opening. */
+function sectionOf(
+  { chapter, item }: Omit<PlacedQuestion, "isNotes">,
+  asking: Page,
+  pages: readonly Page[],
+): ListedQuestion["section"] {
   const named = quizzes.find((quiz) => quiz.chapter === chapter)?.sections?.[item.id];
-  const found =
-    sections.find(({ anchor }) => anchor === named) ??
-    sections.find(({ text }) => item.claims.some((claim) => new RegExp(`\\b${claim}\\b`).test(text)));
-  return found && { anchor: found.anchor, title: found.title };
+  if (named === undefined) return undefined;
+  const [id, anchor = ""] = named.includes("#") ? named.split("#") : [asking.id, named];
+  const page = pages.find((candidate) => candidate.id === id);
+  const title = page && titleOfSection(page, anchor);
+  if (page === undefined || title === undefined)
+    throw new Error(`The question ${chapter}/${item.id} names the section ${id}#${anchor}, which the book lacks.`);
+  return { page: page.id, anchor, title };
 }

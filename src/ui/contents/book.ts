@@ -93,9 +93,10 @@ export interface OfferedLevel {
 
 export interface ListedQuestion {
   readonly kind: Item["kind"];
-  /** The page that teaches its subject, and the section there. */
+  /** The page that asks it, or else that of its quiz. */
   readonly page: string;
-  readonly section?: Readonly<Record<"anchor" | "title", string>> | undefined;
+  /** The section that has its answer, which may be on another page. A page's opening has an empty anchor. */
+  readonly section?: Readonly<Record<"page" | "anchor" | "title", string>> | undefined;
   /** Whether its stem makes no sense without its options. */
   readonly needsOptions?: boolean | undefined;
 }
