@@ -90,6 +90,10 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 26
+      # The runner's own kubectl may be more than one minor version ahead of the cluster.
+      - uses: azure/setup-kubectl@v5
+        with:
+          version: v1.36.4
       - uses: azure/setup-helm@v5
         with:
           version: v4.2.0

@@ -36,7 +36,12 @@ const TOOLS = {
     "get kubeconfig") cat ~/cluster ;;
     "create cluster") printf '${OWN}' | tee ~/cluster >"\${!#}" ;;
   esac`,
-  kubectl: `if [ "$1 $2" = "config view" ]; then echo "context \${!#}"; else cat "$KUBECONFIG" >>~/used; fi
+  kubectl: `case "$1 $2" in
+      "version --client") printf '"gitVersion": "%s",\\n"platform": "darwin/arm64"\\n' "\${KUBECTL:-v1.36.0}" ;;
+      "config view") echo "context \${!#}" ;;
+      *) cat "$KUBECONFIG" >>~/used ;;
+    esac
+    if [ "$*" = "get --raw /version" ]; then echo "\\"gitVersion\\": \\"\${SERVER:-v1.36.4}\\""; fi
     case "$*" in *"-f -"*) cat >/dev/null ;; "get namespaces"*) cat ~/namespaces ;; esac
     if [ -f ~/responses ]; then . ~/responses; fi`,
 };
@@ -83,7 +88,7 @@ describe.skipIf(process.platform === "win32")("the scripts", () => {
     expect(run("local/up.sh --context mine --load true").stderr).toContain("has a namespace provider");
     expect(run("local/down.sh --context mine").stdout).toContain("nothing was changed");
     expect(read("used")).toMatch(/^(?:context mine\n)+$/);
-    expect(read("calls")).toMatch(/^(?:kubectl (?:config|get) .*\n)+$/);
+    expect(read("calls")).toMatch(/^(?:kubectl (?:config|get|version) .*\n)+$/);
   });
 
   test("name every missing tool", () => {
@@ -136,6 +141,8 @@ describe.skipIf(process.platform === "win32")("on the reader's computer", () => 
   test.each([
     ["INSTANCES=128", /sudo sysctl fs.inotify.max_user_watches=524288\n.*max_user_instances=512/],
     ["KIND=0.31.0", /kind 0.33 or later/],
+    ["KUBECTL=v1.38.0", /kubectl 1.35 to 1.37.*1.38[^]*dl.k8s.io\/release\/v1.36.\d+\/bin\/darwin\/arm64\/kubectl/],
+    ["KUBECTL=v1.34.9-dispatcher", /kubectl 1.35 to 1.37.*1.34/],
     ["CGROUP=1", /cgroup v2/],
     ["HTTPS_PROXY=http://127.0.0.1:7890", /HTTPS_PROXY/],
     ["https_proxy=http://me:secret@localhost:7890", /HTTPS_PROXY/],
@@ -149,7 +156,10 @@ describe.skipIf(process.platform === "win32")("on the reader's computer", () => 
 
   test.each([
     "INSTANCES=unknown KIND=1.0.0 HTTPS_PROXY=http://localhost.example:3128 local/up.sh",
-    "INSTANCES=128 KIND=0.31.0 local/up.sh --no-checks",
+    "INSTANCES=128 KIND=0.31.0 KUBECTL=v1.38.0 local/up.sh --no-checks",
+    "KUBECTL=v1.35.0 local/up.sh",
+    "KUBECTL=v1.37.9 local/up.sh",
+    "KUBECTL=v1.38.0 SERVER=v1.38.1 local/up.sh --context mine --load true",
     "INSTANCES=128 KIND=0.31.0 local/up.sh --context mine --load true",
   ])("%s succeeds", (line) => {
     expect(readerWith().run(line)).toMatchObject({ status: 0, stderr: "" });
@@ -159,6 +169,15 @@ describe.skipIf(process.platform === "win32")("on the reader's computer", () => 
     const { run } = readerWith({ cluster: OWN, [SAVED]: OWN });
     expect(run("KIND=0.31.0 CGROUP=1 local/up.sh").status).toBe(0);
     expect(run("INSTANCES=128 local/up.sh").stderr).toContain("sudo sysctl");
+  });
+
+  test.each(["", "--context mine --load true"])("up.sh %s compares kubectl with a cluster that exists", (options) => {
+    const { run, read } = readerWith({ cluster: OWN, [SAVED]: OWN });
+    expect(run(`SERVER=v1.34.2-eks-1 local/up.sh ${options}`)).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/kubectl 1.33 to 1.35[^]*release\/v1.34.2\/bin[^]*--no-checks/),
+    });
+    expect(read("calls")).not.toMatch(/apply|create|build/);
   });
 
   test("a workload that never becomes ready is shown beside the cluster's own Pods", () => {
@@ -219,6 +238,7 @@ describe.skipIf(process.platform === "win32")("on the reader's computer", () => 
     const world = boot({ nodes: [{ name: "worker-1" }] }, { seed: 1 });
     expect(exec(world, "kubectl version").stdout).toContain(`Server Version: ${minor}`);
     expect(chapter).toContain(`--image ${/^node_image=(.*)@/m.exec(script)![1]} `);
+    expect(workflow).toMatch(new RegExp(`setup-kubectl@.*\\s+with:\\s+version: ${minor}`));
     const [, version] = /^kind_version=(.*)/m.exec(script)!;
     expect(workflow).toContain(`kind@v${version}.`);
     for (const page of [chapter, readme]) expect(page).toContain(`) ${version} or later`);

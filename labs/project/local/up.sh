@@ -36,6 +36,7 @@ fi
 if [ -z "$context" ] && $has_checks; then check_computer; fi
 if [ -z "$context" ] && ! cluster_exists; then create_cluster; fi
 connect
+if $has_checks; then check_skew; fi
 check_cluster
 kubectl wait --for condition=Ready nodes --all --timeout 5m >/dev/null
 if [ -z "$context" ]; then

@@ -7,9 +7,18 @@ check_computer() {
     own_kubeconfig >/dev/null
     problems=$(check_inotify)
   else
-    problems=$(check_inotify && check_kind && check_cgroups && check_proxy)
+    problems=$(check_inotify && check_kind && check_kubectl "$node_image" && check_cgroups && check_proxy)
   fi
-  [ -z "$problems" ] || fail "$problems
+  stop_for "$problems"
+}
+
+# A cluster that exists may have any version.
+check_skew() {
+  stop_for "$(check_kubectl "$(kubectl get --raw /version)")"
+}
+
+stop_for() {
+  [ -z "$1" ] || fail "$1
 Nothing was changed. To go on regardless, add --no-checks."
 }
 
@@ -28,6 +37,18 @@ check_kind() {
   version=$(kind version -q)
   if [[ $version =~ ^0\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -lt "${kind_version#0.}" ]; then
     echo "The nodes' image needs kind $kind_version or later, and you have $version."
+  fi
+}
+
+# Takes a text with the cluster's version. Source: https://kubernetes.io/releases/version-skew-policy/#kubectl
+check_kubectl() {
+  local release minor client='"gitVersion": "v1\.([0-9]+).*"platform": "([^"]+)"'
+  [[ $1 =~ v1\.([0-9]+)\.[0-9]+ ]] || return 0
+  release=${BASH_REMATCH[0]} minor=${BASH_REMATCH[1]}
+  [[ $(kubectl version --client -o json) =~ $client ]] || return 0
+  if [ "${BASH_REMATCH[1]}" -lt $((minor - 1)) ] || [ "${BASH_REMATCH[1]}" -gt $((minor + 1)) ]; then
+    echo "Kubernetes 1.$minor needs kubectl 1.$((minor - 1)) to 1.$((minor + 1)), and you have 1.${BASH_REMATCH[1]}. Put this one first in your PATH:
+  curl -fLO https://dl.k8s.io/release/$release/bin/${BASH_REMATCH[2]}/kubectl && chmod +x kubectl"
   fi
 }
 
