@@ -78,6 +78,8 @@ export interface CategorizedEndpoints {
   readonly local: readonly ProxyEndpoint[];
   /** Both, sorted by address. */
   readonly all: readonly ProxyEndpoint[];
+  /** Those that may keep a running flow, whatever the traffic policies and hints say. */
+  readonly serving: readonly ProxyEndpoint[];
   /** Whether any endpoint of the cluster could answer, here or elsewhere. */
   readonly hasAny: boolean;
 }
@@ -107,6 +109,7 @@ export function categorizeEndpoints(
     cluster,
     local,
     all: endpoints.filter((endpoint) => cluster.includes(endpoint) || local.includes(endpoint)),
+    serving: endpoints.filter(({ isServing }) => isServing),
     hasAny: cluster.length > 0 || (usesLocal && (ready.length > 0 || endpoints.some(isServingTerminating))),
   };
 }

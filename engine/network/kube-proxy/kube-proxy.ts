@@ -18,6 +18,7 @@ import { formatProxyRules, buildProxyTables } from "./kernel-tables.ts";
 import { proxyNodeOf } from "./configuration.ts";
 import { type ProxiedObjects, routesIn, type ServiceTable, tableOf } from "./service-table.ts";
 import type { ProxyNode } from "./settings.ts";
+import { cleanupsAfter } from "./udp-cleanup.ts";
 
 /** Source: kube-proxy v1.36 default iptables.minSyncPeriod 1 s: two syncs are never closer. */
 export const SYNC_PERIOD_MILLIS_MIN: Millis = 1000;
@@ -45,8 +46,7 @@ export interface ProxyState {
   readonly slices: Informer<KubernetesObject>;
   readonly node: ProxyNode;
   readonly runtime: Address | undefined;
-  /** The objects that the rules in force were written from. */
-  readonly synced: ProxiedObjects;
+  readonly synced: LastSync;
   /** What those rules do with connections from this node. */
   readonly table: ServiceTable;
   readonly followers: SortedMap<string, Follower>;
@@ -55,6 +55,9 @@ export interface ProxyState {
   readonly lastSyncAt: Millis | undefined;
   readonly isPending: boolean;
 }
+
+/** The objects that the rules in force were written from, and the cleanups that followed. */
+type LastSync = ProxiedObjects & Pick<ProxyTables, "udpCleanups">;
 
 interface Follower {
   readonly client: Address;
@@ -164,9 +167,10 @@ export function rulesReply({ node, synced, table }: ProxyState, { id, format, ad
 const writtenFrom = new WeakMap<ProxiedObjects, { readonly node: ProxyNode; readonly tables: ProxyTables }>();
 
 /** The tables are built when the first packet needs them, and then kept until the next sync. */
-function tablesFor(synced: ProxiedObjects, node: ProxyNode): ProxyTables {
+function tablesFor(synced: LastSync, node: ProxyNode): ProxyTables {
   const known = writtenFrom.get(synced);
-  const tables = known?.node === node ? known.tables : buildProxyTables(routesIn(synced, node), node);
+  if (known?.node === node) return known.tables;
+  const tables = { ...buildProxyTables(routesIn(synced, node), node), udpCleanups: synced.udpCleanups };
   writtenFrom.set(synced, { node, tables });
   return tables;
 }
@@ -213,8 +217,11 @@ function plan(state: ProxyState, now: Millis): Outcome<ProxyState> {
 }
 
 function sync(state: ProxyState, moment: Moment): Outcome<ProxyState> {
-  const synced = { services: state.services.items, slices: state.slices.items };
-  const table = tableOf(routesIn(synced, state.node), state.table);
+  const objects = { services: state.services.items, slices: state.slices.items };
+  const routes = routesIn(objects, state.node);
+  const udpCleanups = cleanupsAfter(routes, { before: state.synced.udpCleanups, now: moment.now });
+  const synced = { ...objects, udpCleanups };
+  const table = tableOf(routes, state.table);
   const note: Effect = { kind: "note", note: { reason: "ProxyRulesSynced", facts: { services: size(table) } } };
   const { isStale, ...rest } = state;
   const written = withTable(rest, table);

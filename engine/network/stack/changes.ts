@@ -1,5 +1,5 @@
 // What commands and traffic have changed in a node's tables. The tables themselves are derived from the node's Pods and kube-proxy, and only the difference is stored.
-import type { Chain, Fabric, Hits, NetNamespace, TableName } from "./fabric.ts";
+import type { Chain, Connection, Fabric, Hits, NetNamespace, TableName } from "./fabric.ts";
 import { withUniqueIndexes } from "./indexes.ts";
 
 export interface FabricChanges {
@@ -80,10 +80,27 @@ export function withChanges(fabric: Fabric, { made, gone, tables }: FabricChange
   for (const id of gone) delete spaces[id];
   for (const change of tables) {
     const space = spaces[change.space];
-    if (space !== undefined)
-      spaces[change.space] = { ...space, [change.table]: applyTableChange(space[change.table], change) };
+    if (space === undefined) continue;
+    const changed = { ...space, [change.table]: applyTableChange(space[change.table], change) };
+    spaces[change.space] = change.table === "connections" ? withoutStaleFlows(changed) : changed;
   }
   return { spaces: { ...spaces, ...made } };
+}
+
+/** Drops the UDP flows whose endpoint was not serving at one of kube-proxy's cleanups since their last packet. */
+function withoutStaleFlows(space: NetNamespace): NetNamespace {
+  const { udpCleanups, connections } = space;
+  if (udpCleanups === undefined) return space;
+  const isStale = ({ original, reply, seenAt }: Connection): boolean => {
+    const { protocol, destination, destinationPort } = original;
+    if (protocol !== "udp") return false;
+    const cleanup = udpCleanups[`${destination}:${destinationPort}`] ?? udpCleanups[`*:${destinationPort}`];
+    if (cleanup === undefined) return false;
+    return seenAt < (cleanup.servingSince[`${reply.source}:${reply.sourcePort}`] ?? cleanup.at);
+  };
+  if (!Object.values(connections).some(isStale)) return space;
+  const kept = Object.entries(connections).filter(([, connection]) => !isStale(connection));
+  return { ...space, connections: Object.fromEntries(kept) };
 }
 
 function applyTableChange(before: Rows, { table, added, edited }: TableChange): Rows {

@@ -34,6 +34,8 @@ export interface NetNamespace {
   readonly hits: Table<Hits>;
   /** Connections that are tracked, by the tuple of their first packet. */
   readonly connections: Table<Connection>;
+  /** By a UDP Service's `IP:PORT`, or `*:PORT` for its node port. */
+  readonly udpCleanups?: Table<UdpCleanup> | undefined;
   /** When the iptables `recent` match last saw each address, by list name and address. */
   readonly recent: Table<Millis>;
   /** What connection tracking has counted: `drop`, `insert_failed`. */
@@ -50,6 +52,13 @@ export interface NetNamespace {
   readonly owner?: string;
   /** Its name under /run/netns. Absent for root and anonymous namespaces. */
   readonly name?: string;
+}
+
+/** kube-proxy's last cleanup of the flows to one destination. It takes no step, and is applied when conntrack is read. */
+export interface UdpCleanup {
+  readonly at: Millis;
+  /** By each endpoint that it has spared, as `IP:PORT`: the first cleanup that did. */
+  readonly servingSince: Table<Millis>;
 }
 
 export interface Responder {

@@ -20,7 +20,7 @@ export interface FromProxy {
 }
 
 /** What kube-proxy has written into the kernel of its node. */
-export interface ProxyTables extends Pick<NetNamespace, "chains" | "sets" | "servers"> {
+export interface ProxyTables extends Pick<NetNamespace, "chains" | "sets" | "servers" | "udpCleanups"> {
   /** The addresses of the device kube-ipvs0. */
   readonly addresses: readonly string[];
   /** The responses on health check node ports. */

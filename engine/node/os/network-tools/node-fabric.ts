@@ -199,6 +199,7 @@ function spaceOfNode(
     }),
     sets: proxy.sets,
     servers: proxy.servers,
+    udpCleanups: proxy.udpCleanups,
     // Source: kubernetes.io, Container Runtimes, "Forwarding IPv4 and letting iptables see bridged traffic".
     settings: {
       ...FORWARDING,
