@@ -231,8 +231,8 @@ add-your-own-rules-with-an-admission-policy:
 
     [[2]]
 objects-older-than-the-rule:
-  source: z0u30b
-  linted: d58d40
+  source: bi3904
+  linted: t1k619
   text: |-
     ### 规则生效前就有的对象
 
@@ -248,7 +248,7 @@ objects-older-than-the-rule:
 
     [[3]]
 
-    完整的策略还应该拒绝不带标签的镜像，因为那也等于 `latest`；还应该匹配 `pods/ephemeralcontainers`，`kubectl debug` 就是通过它添加容器的。下面的实验要用 `startsWith` 检查镜像名称的开头。
+    完整的策略还应该拒绝既没有标签也没有[摘要](./images.mdx#a-tag-can-move-a-digest-cannot)的镜像，因为那也等于 `latest`；还应该匹配 `pods/ephemeralcontainers`，`kubectl debug` 就是通过它添加容器的。下面的实验要用 `startsWith` 检查镜像名称的开头。
 
     [[4]]
 admission-webhooks:

@@ -214,8 +214,8 @@ which-program-starts:
 
     使用 `kubectl run` 时，`--` 后面的内容会成为 `args`，加上 `--command` 则成为 `command`。busybox 没有 `ENTRYPOINT`，所以第一个参数（比如 `sleep`）就是要运行的程序。
 a-tag-can-move-a-digest-cannot:
-  source: 5urwee
-  linted: jzbw52
+  source: 5rm8ec
+  linted: djc9ls
   text: |-
     ## 标签会变，摘要不会
 
@@ -227,7 +227,7 @@ a-tag-can-move-a-digest-cannot:
 
     | 策略 | 容器启动时的行为 | 何时是默认值 |
     | --- | --- | --- |
-    | `Always` | 节点向镜像仓库查询标签当前指向什么，再下载本地缺少的部分。 | 标签为 `latest`，或不写标签 |
+    | `Always` | 节点向镜像仓库查询标签当前指向什么，再下载本地缺少的部分。 | 标签为 `latest`，或标签和摘要都不写 |
     | `IfNotPresent` | 通常只有本地没有同名镜像时，节点才会拉取。 | 使用其他标签或摘要 |
     | `Never` | 节点只使用本地镜像，没有就不启动容器。 | |
 

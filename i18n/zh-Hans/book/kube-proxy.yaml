@@ -375,8 +375,8 @@ choosing-a-mode:
 
     这一条规则就代替了整个列表。它把数据包的目的地址、协议和端口拼成一个键，由 `vmap` 查出 Service 对应的链，这条链再像之前一样随机选择 Pod。
 in-production:
-  source: en7gis
-  linted: u2radm
+  source: cbvyih
+  linted: oa8hjb
   text: |-
     ## 该选哪种模式？
 
@@ -390,7 +390,7 @@ in-production:
     | 能否通过 `localhost` 访问节点端口 | 能 | 不能 | 不能 |
     | 查看命令 | `iptables-save` | `ipvsadm -Ln` | `nft list ruleset` |
 
-    迁移到 nftables 之前，要确认内核不低于 5.13，网络插件支持该模式，节点上如有防火墙，也已放行节点端口。迁移之后，节点端口默认只在节点的主地址上可用，不能通过 `localhost` 访问。即使不迁移，也要在配置中写明模式，因为默认模式将来会改为 nftables。
+    迁移到 nftables 之前，要确认内核不低于 5.13，网络插件支持该模式，节点上如有防火墙，也已放行节点端口。迁移之后，节点端口默认只在节点的主地址上可用，不能通过 `localhost` 访问；从 1.38 起，可以用 `--nodeport-addresses primary,localhost` 把它加上。即使不迁移，也要在配置中写明模式，因为默认模式将来会改为 nftables。
 when-a-pod-calls-itself:
   source: q6qokh
   linted: 0lml9v
@@ -433,8 +433,8 @@ when-a-pod-calls-itself/explorable1.results.1.text:
   linted: 84ablt
   text: '**访问成功**。请求看起来来自节点，所以回包也发往节点。'
 a-rule-change-does-not-move-a-running-flow:
-  source: 9uj16g
-  linted: b419gw
+  source: dg9gmb
+  linted: r07ett
   text: |-
     ## conntrack：新规则管不到旧的流
 
@@ -444,7 +444,7 @@ a-rule-change-does-not-move-a-running-flow:
 
     [[1]]
 
-    解决办法是先改规则，再删表项，否则下一个包又会把旧表项建回来。UDP Service 少了 Pod 时，这两件事 kube-proxy 都会做。手工操作可以用 `conntrack -D`，它按协议（`-p`）、源地址（`-s`）或目的地址（`-d`）删除表项，例如删除访问集群 DNS 的表项：
+    解决办法是先改规则，再删表项，否则下一个包又会把旧表项建回来。UDP Service 少了 Pod 时，这两件事 kube-proxy 都会做。不过在 1.36 中，如果少的是最后一个 Pod，表项会一直保留到 Service 重新有 Pod 为止。手工操作可以用 `conntrack -D`，它按协议（`-p`）、源地址（`-s`）或目的地址（`-d`）删除表项，例如删除访问集群 DNS 的表项：
 
     [[2]]
 

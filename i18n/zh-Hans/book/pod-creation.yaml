@@ -142,12 +142,12 @@ sandbox/figure1.messages.2.label:
   linted: ar6qv7
   text: IP 地址
 containers-start-one-at-a-time:
-  source: duqcyo
-  linted: 38687a
+  source: e0sktf
+  linted: 3up9hi
   text: |-
     ## 逐个拉取、创建并启动容器
 
-    另外三个请求对每个容器都要重复一遍：拉取镜像，用镜像创建容器，再启动容器（002-13、002-21、002-22）。默认情况下，节点上已有的镜像不再拉取，除非标签是 `latest` 或者没写标签。也可以把容器的 `imagePullPolicy` 设为 `Always`（总是拉取）或 `Never`（从不拉取）。
+    另外三个请求对每个容器都要重复一遍：拉取镜像，用镜像创建容器，再启动容器（002-13、002-21、002-22）。默认情况下，节点上已有的镜像不再拉取，除非标签是 `latest`，或者标签和摘要都没写。也可以把容器的 `imagePullPolicy` 设为 `Always`（总是拉取）或 `Never`（从不拉取）。
 
     Init 容器先运行，前一个成功退出，后一个才开始；[原生边车容器](./pods.mdx#before-and-beside-the-application)例外，只需启动即可。然后按顺序轮到普通容器。这时 kubelet 会等每个镜像拉取结束，也会等 `postStart` 钩子（与 preStop 相对）执行完，但不会等应用启动好，所以不能靠这个顺序来保证依赖关系。即使某次拉取失败，它也会继续处理下一个容器。
 

@@ -216,8 +216,8 @@ events:
 
     [[2]]
 when-the-signal-does-not-arrive:
-  source: x33lu6
-  linted: cy6kep
+  source: kq8kfn
+  linted: kv1ay9
   text: |-
     ## 只有 PID 1 会收到 SIGTERM
 
@@ -229,7 +229,7 @@ when-the-signal-does-not-arrive:
 
     [[2]]
 
-    所以，应用既要有信号处理函数，又必须是 PID 1。可以直接把它作为容器的 `command`，也可以在脚本末尾写 `exec my-server`，让应用取代 shell。
+    所以，应用既要有信号处理函数，又必须是 PID 1。可以直接把它作为容器的 `command`，也可以在脚本末尾写 `exec my-server`，让应用取代 shell。如果应用等的是别的信号，可以在镜像中用 `STOPSIGNAL` 指定；从 1.38 起，也可以用容器的 `lifecycle.stopSignal` 指定，这时还要设置 `spec.os.name`。
 
     [[3]]
 when-the-signal-does-not-arrive/explorable1.title:

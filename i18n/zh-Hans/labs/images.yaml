@@ -624,13 +624,13 @@ quiz.default-policy.stem:
   linted: j0y9x9
   text: '你创建了一个 Pod，写的是 `image: nginx`，没有设置 `imagePullPolicy`。它会采用哪种策略？'
 quiz.default-policy.explanations.always:
-  source: qn8t0r
-  linted: 8o3vdo
-  text: 不写标签就等于 `latest`。对于这个标签，API 服务器会在创建对象时填入 `Always`。
+  source: 6sh3ne
+  linted: 63a124
+  text: 标签和摘要都不写就等于 `latest`。对于这个标签，API 服务器会在创建对象时填入 `Always`。
 quiz.default-policy.explanations.present:
-  source: phrg74
-  linted: k0twzy
-  text: 不写标签就等于 `latest`，而只有使用摘要或其他标签时，默认值才是这种策略。
+  source: f72ms6
+  linted: sbhnd7
+  text: 标签和摘要都不写就等于 `latest`，而只有使用摘要或其他标签时，默认值才是这种策略。
 quiz.default-policy.explanations.never:
   source: 3by6zg
   linted: 94r8lv

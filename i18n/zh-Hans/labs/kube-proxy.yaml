@@ -565,9 +565,9 @@ quiz.localhost.options.neither:
   linted: gfzccu
   text: 两个地址都不通
 quiz.localhost.explanations.both:
-  source: rcd16s
-  linted: g5ny09
-  text: 在 iptables 模式下两个都能通，但 nftables 模式不支持通过回环地址访问节点端口。
+  source: poiwdd
+  linted: 943pp8
+  text: 在 iptables 模式下两个都能通，但 nftables 模式默认不支持通过回环地址访问节点端口。
 quiz.localhost.explanations.own-address:
   source: 230nz2
   linted: jigya6
@@ -869,9 +869,9 @@ misconceptions.node-port-everywhere.belief:
   linted: jp0fyq
   text: 节点端口在节点的所有地址上都生效，包括 127.0.0.1。
 misconceptions.node-port-everywhere.truth:
-  source: asi3vq
-  linted: ck3v7o
-  text: 只有 iptables 模式支持 127.0.0.1。nftables 模式默认只支持节点的主地址。
+  source: 4gmgls
+  linted: d7okkm
+  text: 默认只有 iptables 模式支持 127.0.0.1，nftables 模式只支持节点的主地址。
 misconceptions.dead-cuts-all.belief:
   source: ckjtd7
   linted: 7s6ir8

@@ -902,13 +902,13 @@ quiz.old-udp.options.client:
   linted: i5t5mz
   text: 由客户端删除
 quiz.old-udp.explanations.stays:
-  source: 85frqi
-  linted: ilpi43
-  text: 只有清理失败时才会这样。正常工作的 kube-proxy 会删除过时的 UDP 表项。
+  source: 3j6c4a
+  linted: jsmd1a
+  text: 在 1.36 中，Service 没有端点期间才会这样。替代的 Pod 一开始提供服务，kube-proxy 就会删除过时的表项。
 quiz.old-udp.explanations.removed:
-  source: w8x9jy
-  linted: uwy4s9
-  text: 端点变化时，如果 UDP 表项指向的端点已不存在，kube-proxy 就会删除这些表项。
+  source: jjbn4q
+  linted: jmrlio
+  text: 只要有别的 Pod 在提供服务，kube-proxy 就会删除指向旧 Pod 的 UDP 表项。
 quiz.old-udp.explanations.client:
   source: z5qxel
   linted: hzuj4c

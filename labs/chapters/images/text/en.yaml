@@ -47,8 +47,8 @@ quiz:
       present: "`IfNotPresent`"
       never: "`Never`"
     explanations:
-      always: A missing tag means `latest`, and for that tag the API server fills in `Always` when it creates the object.
-      present: That is the default for a digest and for every tag except `latest`, which a missing tag stands for.
+      always: A name with neither tag nor digest means `latest`, and for that tag the API server fills in `Always` when it creates the object.
+      present: That is the default for a digest and for every tag except `latest`, which a bare name stands for.
       never: No image gets this policy by default. It is for images that were put on the node beforehand.
   tag-and-digest:
     stem: "A Pod names `web:1.0@sha256:…`, with the digest of the old build. The tag `1.0` has since moved to a new build. What does a new node pull?"

@@ -48,7 +48,7 @@ quiz:
       own-address: Only the node’s address
       neither: Neither of the addresses
     explanations:
-      both: Both work in iptables mode, but nftables mode does not serve node ports on the loopback address.
+      both: Both work in iptables mode, but by default, nftables mode does not serve node ports on the loopback address.
       own-address: By default, this mode serves node ports only on the node's primary address.
       neither: A node can use its own node ports, as long as it connects to its primary address.
   dead-share:
@@ -156,7 +156,7 @@ misconceptions:
     truth: IPVS mode uses round robin by default. The other modes select at random.
   node-port-everywhere:
     belief: A node port works on every address of the node, including 127.0.0.1.
-    truth: Only iptables mode serves 127.0.0.1. By default, nftables mode serves only the node's primary address.
+    truth: By default, only iptables mode serves 127.0.0.1, and nftables mode serves only the node's primary address.
   dead-cuts-all:
     belief: When kube-proxy stops, all Services fail on that node.
     truth: The kernel keeps the existing rules, and those that lead to running Pods still work.

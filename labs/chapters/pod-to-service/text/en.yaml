@@ -114,8 +114,8 @@ quiz:
       removed: kube-proxy deletes it
       client: The client deletes it
     explanations:
-      stays: That happens only if the cleanup fails. A working kube-proxy removes stale UDP entries.
-      removed: When endpoints change, kube-proxy deletes UDP entries that point to endpoints that no longer exist.
+      stays: In 1.36, that happens while the Service has no endpoint. Once the replacement serves, kube-proxy removes the stale entry.
+      removed: As soon as another Pod serves, kube-proxy deletes the UDP entries that point to the old one.
       client: The entry is in the node's conntrack table, which an ordinary Pod cannot see or change.
 
 misconceptions:
