@@ -242,7 +242,7 @@ test("an incident's cluster pauses after three idle minutes, until the next comm
 
 test("only a missed cause is reviewed, at once, and after a success some days later", async () => {
   const schedule = await createSchedule();
-  const at = 1e12;
+  const at = new Date(2027, 0, 9, 8).getTime();
   const day = 86_400_000;
   const missed = withCauses(withCauses(noProgress, [3], { at, isRight: true }), [7], { at, isRight: false });
   expect(dueCauses(missed.items, schedule, at)).toEqual([7]);

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { dueCauses, withCauses } from "../../../kinds/incident/incident-attempt.ts";
 import { withWork } from "../lab-versions.ts";
 import { type AnswerRecord, mergeProgress, noProgress } from "../progress.ts";
@@ -7,6 +7,9 @@ import { createSchedule, reviewOrder } from "./review-queue.ts";
 
 const DAY = 86_400_000;
 const schedule = await createSchedule();
+
+beforeEach(() => void vi.stubEnv("TZ", "UTC"));
+afterEach(() => void vi.unstubAllEnvs());
 
 const on = (day: number, isRight: boolean): AnswerRecord => ({ at: day * DAY, isRight, isFirst: false, hash: "h" });
 
@@ -31,7 +34,24 @@ test("intervals grow with correct answers, and shrink after a wrong one, but not
   expect(first).toBeGreaterThan(2);
   expect(second).toBeGreaterThan(2 * first);
   expect(daysAfter(on(1, true), on(6, false), on(7, true))).toBeLessThan(second);
-  expect(daysAfter(on(1, false), { ...on(1, true), at: DAY + 5000 })).toBe(1);
+  expect(schedule([on(1, false), { ...on(1, true), at: DAY + 5000 }])).toBe(2 * DAY);
+});
+
+describe.each(["Asia/Shanghai", "America/New_York"])("in %s", (zone) => {
+  // New York's clocks change on 14 March and 7 November.
+  test.each(["2027-01-09T00:10", "2027-01-09T23:50", "2027-03-13T21:00", "2027-11-07T00:30"])(
+    "what was answered at %s is due from the beginning of the day that is shown",
+    (time) => {
+      vi.stubEnv("TZ", zone);
+      const answered = Temporal.PlainDateTime.from(time).toZonedDateTime(zone);
+      const right = { ...on(0, true), at: answered.epochMilliseconds };
+      const items = { corrected: [{ ...right, at: right.at - 5000, isRight: false }, right], known: [right] };
+      const order = reviewOrder({ ...noProgress, items }, { corrected: "h", known: "h" }, schedule);
+      expect(order.map(({ intervalDays }) => intervalDays > 1)).toEqual([false, true]);
+      for (const { dueAt, intervalDays: days } of order)
+        expect(dueAt).toBe(answered.add({ days }).startOfDay().epochMilliseconds);
+    },
+  );
 });
 
 test("a result without a date moves no review", () => {

@@ -7,7 +7,7 @@ export interface ScheduledReview {
   /** `chapter/item` */
   readonly id: string;
   readonly dueAt: number;
-  /** From the last answer to `dueAt`. */
+  /** Calendar days from the last answer to `dueAt`. */
   readonly intervalDays: number;
   readonly last: "wrong" | "right";
 }
@@ -17,7 +17,10 @@ export type Schedule = (answers: readonly Pick<AnswerRecord, "at" | "isRight">[]
 
 const DAY_MILLIS = 86_400_000;
 
-/** Replays the answers through FSRS. A wrong answer is due at once, and a correct one after a day at the earliest. */
+/**
+ * Replays the answers through FSRS. A wrong answer is due at once. A correct one is due from the beginning of a day in
+ * the learner's time zone, which is the next day at the earliest.
+ */
 export async function createSchedule(): Promise<Schedule> {
   // Due dates are computed and not stored, so another model would move all of them.
   const scheduler = await DefaultScheduler({ version: "FSRS-7", enableShortTerm: false, enableFuzz: false });
@@ -31,12 +34,18 @@ export async function createSchedule(): Promise<Schedule> {
         scheduler.review({ card, grade: isRight ? Rating.Good : Rating.Again, now: new Date(at) }).card,
       scheduler.newCard({ now: new Date(first.at), cardId: "question" }),
     );
-    return Math.max(dueAt.getTime(), last.at + DAY_MILLIS);
+    return startOfDay(last.at, Math.max(1, Math.round((dueAt.getTime() - last.at) / DAY_MILLIS)));
   };
 }
 
+/** Calendar days. The result is rounded, because a day on which the clocks change has 23 or 25 hours. */
 export function daysBetween(answeredAt: number, dueAt: number): number {
-  return Math.max(0, Math.round((dueAt - answeredAt) / DAY_MILLIS));
+  return Math.max(0, Math.round((startOfDay(dueAt) - startOfDay(answeredAt)) / DAY_MILLIS));
+}
+
+function startOfDay(time: number, daysLater = 0): number {
+  const date = new Date(time);
+  return new Date(date.getFullYear(), date.getMonth(), date.getDate() + daysLater).getTime();
 }
 
 /**
