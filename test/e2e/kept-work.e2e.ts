@@ -100,7 +100,7 @@ test("ticks outlast a link and a reload, and can be corrected after they were sa
   await openAnswer(page);
   await expect(box.getByRole("status")).toHaveText("2 points will come back in your review.");
   await points.nth(4).check();
-  await box.getByRole("button", { name: "Add 1 missed point" }).click();
+  await expect(box.getByRole("status")).toHaveText("1 point will come back in your review.");
   const exported = JSON.stringify(await exportedWork(page));
   await deleteAll(page);
   await importText(page, exported);

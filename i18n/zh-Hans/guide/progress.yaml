@@ -37,21 +37,21 @@ quizzes:
 
     成绩以首次作答为准，**查看答案**算作答错。输入错误和只查看集群的命令不算一次作答。错题在复习中答对后才会计入，之后再答错也不会扣回。
 review-and-cramming:
-  source: g09kmz
-  linted: 3z5glw
+  source: yfm8ey
+  linted: i7vrz3
   text: |-
     ## 复习与突击
 
-    一轮[复习](/review/)大约五分钟。错题排在前面，需要输入答案的题排在选择题之前。
+    一轮[复习](/review/)大约五分钟。错题排在前面，需要输入答案的题排在选择题之前。错题立即到期，其他题目按你所在的时区，从到期当天的零点起就可以复习。
 
     同一页面上的**按章节突击**会把整章的测验过一遍，不改变成绩和题目的复习时间。你也可以用链接指定章节，例如 `/review/?chapters=termination,cni`。
 interview-questions:
-  source: 1g2xcw
-  linted: 8vhs52
+  source: y12n75
+  linted: 3p1bar
   text: |-
     ## 面试题
 
-    [面试题](/questions/)要先口头作答，再对答案。[每章末尾](/questions/?subjects)的题目请勾选你讲到的要点，其余每个要点都会变成一道小题加入复习。勾选会立即保存，之后也可以更正。其他题目则标为“**我会**”或“**再练**”。
+    [面试题](/questions/)要先口头作答，再对答案。[每章末尾](/questions/?subjects)的题目请勾选你讲到的要点，其余每个要点都会变成一道小题加入复习。勾选会立即保存，之后也可以更正。复习中的作答不会改变勾选。其他题目则标为“**我会**”或“**再练**”。
 
     要链接到一轮面试题练习，请在 `/review/?interview=` 后面加上 `all`、`subjects`、`common` 或 `missed`。
 earlier-work:

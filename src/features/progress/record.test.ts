@@ -10,7 +10,13 @@ import { withBest } from "../../runtime/storage/best-work.ts";
 import { importOldProgress } from "../../runtime/storage/upgrade/old-progress.ts";
 import { createProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
 import { noProgress, type Progress, scoreOf, versionsOf } from "../../runtime/storage/progress.ts";
-import { ticksOf, withTicks } from "../../runtime/storage/work/interview-marks.ts";
+import {
+  reviewedItems,
+  ticksOf,
+  toggled,
+  withInterviewMark,
+  withTicks,
+} from "../../runtime/storage/work/interview-marks.ts";
 import { markOf, withAnswer } from "../../runtime/storage/work/quiz-progress.ts";
 import { book } from "../../ui/contents/contents.ts";
 import { course, labItems } from "../../ui/contents/course.ts";
@@ -153,8 +159,26 @@ const ACTIONS = {
     ([point, isSaved, at]) => {
       const shown = ticksOf(progress(), "q", POINTS);
       const points = { ...shown.points, [point]: !shown.points[point] };
-      progressStore().update((before) => withTicks(before, "q", { ...shown, points, isSaved }, at));
-      expect(ticksOf(progress(), "q", POINTS)).toMatchObject({ points, isSaved });
+      const before = progress();
+      const changed = { ...toggled(shown, point), isSaved: isSaved || shown.isSaved };
+      progressStore().update((record) => withTicks(record, "q", changed, at));
+      expect(ticksOf(progress(), "q", POINTS)).toMatchObject({ points, isSaved: changed.isSaved });
+      if (!shown.isSaved) return;
+      // A change to saved ticks takes no other point out of the review, and undoes none of its answers.
+      for (const other of POINTS.filter((id) => id !== point)) {
+        const id = `interview/q.${other}`;
+        if (id in reviewedItems(before)) expect(reviewedItems(progress())).toHaveProperty([id]);
+        if (shown.begunAt === undefined) expect(reviewedItems(progress())[id]).toEqual(reviewedItems(before)[id]);
+      }
+    },
+  ],
+  "review a point": [
+    fc.tuple(fc.constantFrom(...POINTS), fc.constantFrom("knew", "again"), time),
+    ([point, mark, at]) => {
+      if (!(`interview/q.${point}` in reviewedItems(progress()))) return;
+      const { points } = ticksOf(progress(), "q", POINTS);
+      progressStore().update((before) => withInterviewMark(before, `q.${point}`, mark, at));
+      expect(ticksOf(progress(), "q", POINTS).points).toEqual(points);
     },
   ],
   "visit a link": [

@@ -81,6 +81,7 @@ export interface Sitting {
   readonly at: number;
   /** For each point that was asked, whether it is ticked. */
   readonly points: Readonly<Record<string, boolean>>;
+  /** Whether the learner has added its misses to the review, which no correction takes back. */
   readonly isSaved: boolean;
 }
 
@@ -168,12 +169,13 @@ export function mergeAnswers(a: readonly AnswerRecord[], b: readonly AnswerRecor
 }
 
 export function mergeSittings(a: readonly Sitting[], b: readonly Sitting[]): readonly Sitting[] {
-  const rankOf = ({ at, isSaved, points }: Sitting): string =>
-    JSON.stringify([sortable(at), isSaved, sortedEntries(points)]);
+  const rankOf = ({ at, points }: Sitting): string => JSON.stringify([sortable(at), sortedEntries(points)]);
   const sittings: Record<string, Sitting> = {};
   for (const sitting of [...a, ...b]) {
     const key = `${sortable(sitting.begunAt)} `;
-    if (rankOf(sitting) >= rankOf(sittings[key] ?? sitting)) sittings[key] = sitting;
+    const other = sittings[key] ?? sitting;
+    const later = rankOf(sitting) >= rankOf(other) ? sitting : other;
+    sittings[key] = { ...later, isSaved: sitting.isSaved || other.isSaved };
   }
   return sortedEntries(sittings).map(([, sitting]) => sitting);
 }

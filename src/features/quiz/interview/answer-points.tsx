@@ -1,7 +1,13 @@
 import Link from "@docusaurus/Link";
 import { type ReactNode, useState } from "react";
 import { isUnsaved } from "../../../runtime/storage/progress-store.ts";
-import { type InterviewMark, type Ticks, ticksOf, withTicks } from "../../../runtime/storage/work/interview-marks.ts";
+import {
+  type InterviewMark,
+  type Ticks,
+  ticksOf,
+  toggled,
+  withTicks,
+} from "../../../runtime/storage/work/interview-marks.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
@@ -30,14 +36,12 @@ export function AnswerPoints({ question, points, hasShortcuts = false, asksAgain
   const ticks = isBlank ? noTicks(ids) : stored;
   const isSaved = ticks.isSaved && !isUnsaved(state);
   const missed = ids.filter((id) => ticks.points[id] !== true).length;
-  const store = (change: Partial<Ticks>): void => {
-    updateProgress((progress) => withTicks(progress, question, { ...ticks, ...change }, Date.now()));
+  const store = (changed: Ticks): void => {
+    updateProgress((progress) => withTicks(progress, question, changed, Date.now()));
     setBlank(false);
   };
-  const toggle = (id: string): void =>
-    store({ points: { ...ticks.points, [id]: ticks.points[id] !== true }, isSaved: false });
   const save = (): void => {
-    store({ isSaved: true });
+    store({ ...ticks, isSaved: true });
     onSaved?.(missed === 0 ? "knew" : "again");
   };
   const saveLabel = missed === 0 ? questionsText.saidAll() : questionsText.addMissed({ count: missed });
@@ -54,7 +58,7 @@ export function AnswerPoints({ question, points, hasShortcuts = false, asksAgain
                 checked={ticks.points[id] === true}
                 disabled={!isLive}
                 aria-keyshortcuts={hasShortcuts ? String(index + 1) : undefined}
-                onChange={() => toggle(id)}
+                onChange={() => store(toggled(ticks, id))}
               />
               <Inline text={text} />
             </label>{" "}
@@ -88,5 +92,10 @@ export function AnswerPoints({ question, points, hasShortcuts = false, asksAgain
 }
 
 function noTicks(points: readonly string[]): Ticks {
-  return { points: Object.fromEntries(points.map((id) => [id, false])), isSaved: false, begunAt: undefined };
+  return {
+    points: Object.fromEntries(points.map((id) => [id, false])),
+    isSaved: false,
+    begunAt: undefined,
+    settled: [],
+  };
 }

@@ -7,6 +7,7 @@ import {
   missedItemsOf,
   reviewedItems,
   ticksOf,
+  toggled,
   withInterviewMark,
   withTicks,
 } from "./interview-marks.ts";
@@ -57,11 +58,33 @@ describe("the ticks of a question", () => {
     expect(returning(tick(tick(noProgress, "a"), ""))).toEqual([]);
   });
 
-  test("follow the review, whose answers a later change does not undo", () => {
+  test("keep their misses in the review once they were saved, also if they are taken back in another browser", () => {
+    const ticked = tick(noProgress, "a");
+    const saved = tick(ticked, "a", true);
+    const elsewhere = tick(tick(ticked, "ab"), "");
+    for (const progress of [tick(saved, ""), mergeProgress(saved, elsewhere), mergeProgress(elsewhere, saved)])
+      expect(returning(progress).toSorted()).toEqual(["interview/q.a", "interview/q.b", "interview/q.c"]);
+  });
+
+  test("do not include what was only known in the review", () => {
     const reviewed = withInterviewMark(tick(noProgress, "a", true), "q.b", "knew", 1);
-    expect(shown(reviewed)).toMatchObject({ points: { a: true, b: true, c: false }, isSaved: true });
-    const again = tick(reviewed, "abc", true);
-    expect([missedItemsOf(again), returning(again)]).toEqual([[], ["interview/q.b", "interview/q.c"]]);
+    expect(shown(reviewed)).toMatchObject({ points: { a: true, b: false, c: false }, isSaved: true });
+  });
+
+  test("undo no answer of the review when others are changed", () => {
+    const toggle = (progress, point: string) => withTicks(progress, "q", toggled(shown(progress), point), 1);
+    const reviewed = withInterviewMark(tick(noProgress, "a", true), "q.b", "knew", 1);
+    const changed = ["c", "a", "a"].reduce(toggle, reviewed);
+    expect(shown(changed).points).toEqual({ a: true, b: false, c: true });
+    expect([missedItemsOf(changed), returning(changed)]).toEqual([[], ["interview/q.b", "interview/q.c"]]);
+    expect(missedItemsOf(["b", "b"].reduce(toggle, changed))).toEqual(["interview/q.b"]);
+  });
+
+  test("of release 0.10.0 are the marks that were last stored together", () => {
+    const stored = (progress, said: string, at: number) =>
+      POINTS.reduce((all, id) => withInterviewMark(all, `q.${id}`, said.includes(id) ? "knew" : "again", at), progress);
+    const reviewed = withInterviewMark(stored(stored(noProgress, "c", 10), "a", 20), "q.b", "knew", 30);
+    expect(shown(reviewed)).toMatchObject({ points: { a: true, b: false, c: false }, isSaved: true });
   });
 });
 

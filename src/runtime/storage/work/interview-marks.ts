@@ -57,32 +57,47 @@ export function reviewedItems(progress: Answered): Items {
 export interface Ticks extends Pick<Sitting, "points" | "isSaved"> {
   /** The sitting that a change corrects. Without one, a change begins another. */
   readonly begunAt: number | undefined;
+  /** The points whose marks are older than that sitting. Only a change of its own tick marks one again, so the review's answers stand. */
+  readonly settled: readonly string[];
 }
 
-/** What the points of a question show: the latest sitting, or else, if the review has asked them since, their latest marks. */
+/** What the learner last said of a question's points. An answer in the review ticks nothing, but ends the sitting. */
 export function ticksOf(progress: Progress, question: string, points: readonly string[]): Ticks {
-  const sitting = progress.sittings[question]?.at(-1);
-  const latest = points.map((point) => marksOn(progress, pointIdOf(question, point)).at(-1));
-  const isCurrent = sitting !== undefined && latest.every((mark) => (mark?.at ?? 0) <= sitting.at);
-  const ticked = points.map(
-    (point, index) =>
-      [point, (isCurrent ? sitting.points[point] : undefined) ?? latest[index]?.isRight ?? false] as const,
-  );
+  const sittings = progress.sittings[question] ?? [];
+  const marks = points.map((point) => marksOn(progress, pointIdOf(question, point)));
+  const marked = points.filter((_, index) => marks[index]?.length !== 0);
+  const last = sittings.at(-1);
+  const current = marks.flat().every(({ at }) => (at ?? 0) <= (last?.at ?? 0)) ? last : undefined;
+  const isTicked = (point: string, index: number): boolean =>
+    sittings.findLast((sitting) => point in sitting.points)?.points[point] ??
+    jointMarkOf(marks, index)?.isRight ??
+    false;
   return {
-    points: Object.fromEntries(ticked),
-    isSaved: isCurrent ? sitting.isSaved : latest.every((mark) => mark !== undefined),
-    begunAt: isCurrent ? sitting.begunAt : undefined,
+    points: Object.fromEntries(points.map((point, index) => [point, isTicked(point, index)])),
+    isSaved: current?.isSaved ?? marked.length === points.length,
+    begunAt: current?.begunAt,
+    settled: marked.filter((point) => current?.points[point] === undefined),
   };
 }
 
-export function withTicks(
-  progress: Progress,
-  question: string,
-  { begunAt, points, isSaved }: Ticks,
-  now: number,
-): Progress {
+/** A record without sittings has its ticks as marks, which share their date. The review marks one point at a time. */
+function jointMarkOf(marks: readonly (readonly AnswerRecord[])[], index: number): AnswerRecord | undefined {
+  return marks[index]?.findLast(({ at }) => marks.filter((all) => all.some((mark) => mark.at === at)).length > 1);
+}
+
+export function toggled(ticks: Ticks, point: string): Ticks {
+  return {
+    ...ticks,
+    points: { ...ticks.points, [point]: ticks.points[point] !== true },
+    settled: ticks.settled.filter((other) => other !== point),
+  };
+}
+
+export function withTicks(progress: Progress, question: string, ticks: Ticks, now: number): Progress {
+  const { begunAt, isSaved, settled } = ticks;
+  const points = Object.fromEntries(Object.entries(ticks.points).filter(([point]) => !settled.includes(point)));
   const before = progress.sittings[question] ?? [];
-  const marks = Object.keys(points).flatMap((point) => marksOn(progress, pointIdOf(question, point)));
+  const marks = Object.keys(ticks.points).flatMap((point) => marksOn(progress, pointIdOf(question, point)));
   const at = [...before, ...marks].reduce((date, earlier) => dateAfter(earlier.at, date), now);
   const sittings = mergeSittings(before, [{ begunAt: begunAt ?? at, at, points, isSaved }]);
   return { ...progress, sittings: { ...progress.sittings, [question]: sittings } };
