@@ -117,7 +117,7 @@ test("what is no number is not judged", async ({ page }) => {
 });
 
 test(
-  "skipped questions are explained, and the result leads to their sections, to practice and onward",
+  "skipped questions are explained, and the result leads to their sections, onward, and to a review that counts",
   AXE,
   async ({ page }) => {
     await page.goto(path);
@@ -140,8 +140,8 @@ test(
         .filter({ hasText: await section.innerText() })
         .first(),
     ).toBeInViewport();
-    await quiz.getByRole("button", { name: /^Practice what you missed/ }).click();
-    await expect(quiz.locator("[data-current]")).toContainText("stays in your review");
+    await quiz.getByRole("link", { name: /^Review what you missed/ }).click();
+    await expect(page.getByText(`Mistakes to correct: ${questionsOn("termination").length}`)).toBeVisible();
   },
 );
 

@@ -5,7 +5,7 @@ import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { axe, AXE, axeInDark, confirmQuestion, expect, test } from "./support/page.ts";
-import { openQuestion, pages, questionsOn, storedProgress } from "./support/quiz.ts";
+import { answer, openQuestion, pages, questionsOn, storedProgress } from "./support/quiz.ts";
 import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const index = makeQuestionIndex(pages);
@@ -113,4 +113,22 @@ test("Delete all in another tab takes back the verdicts of a quiz and a round", 
   await confirmQuestion(other);
   await expect(page.locator(".quiz-bar[data-verdict]")).toHaveCount(0);
   await expect(review.locator("[data-item]")).toHaveCount(0);
+});
+
+test("a quiz's result leads to the review of its own mistakes, which raises its score", async ({ page }) => {
+  const questions = questionsOn("probes").map(({ chapter, item }) => ({ key: `${chapter}/${item.id}`, item }));
+  const { key, item } = questions.find((one) => one.item.kind === "single" && one.item.variants === undefined)!;
+  const answered = (isRight: boolean) => [{ at: Date.now(), isRight, isFirst: true, hash: null }];
+  const items = Object.fromEntries(questions.map((one) => [one.key, answered(one.key !== key)]));
+  const record = JSON.stringify({ ...noProgress, items: { [sure!.key]: answered(false), ...items } });
+  await addInitScript(page, (text) => (localStorage["workbook.record"] ??= text), record);
+  await page.goto("/probes/#quiz");
+  await page.getByRole("link", { name: "Review what you missed (1)" }).click();
+  await expect(page.getByText("Mistakes to correct: 1")).toBeVisible();
+  const form = page.locator(`[data-item="${item.id}"]`);
+  if (index[key]?.needsOptions !== true) await form.getByRole("button", { name: "Show the options" }).click();
+  await answer(form, key.split("/")[0], item, true);
+  await page.getByRole("link", { name: "Back to the quiz" }).click();
+  await expect(page.locator(".quiz-score")).toContainText(`${questions.length}/${questions.length}`);
+  await expect(page.getByRole("link", { name: "Open the review" })).toBeInViewport();
 });

@@ -207,9 +207,9 @@ corrected:
   linted: lx4f1g
   text: 之后你已订正 {count} 道错题。
 inReview:
-  source: f67l9b
-  linted: lejekh
-  text: 有 {count} 道错题等你复习。
+  source: grblss
+  linted: wjb3dn
+  text: 有 {count} 道错题，在复习中答对后就会计入成绩。
 returnsLater:
   source: 715y3b
   linted: zu4sq0
@@ -226,10 +226,14 @@ unsolvedLab:
   source: q7u1so
   linted: fx60yd
   text: 动手试试
-practiceMissed:
-  source: 4vurwn
-  linted: dybn4e
-  text: 练习错题（{count}）
+reviewMissed:
+  source: wvnb77
+  linted: eofepb
+  text: 复习错题（{count}）
+toReview:
+  source: cqyuh0
+  linted: p004ea
+  text: 打开复习
 nextChapter:
   source: l7zlmt
   linted: k4zj4k

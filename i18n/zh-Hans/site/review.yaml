@@ -94,6 +94,18 @@ stillDue:
   source: 63pnv9
   linted: s4gz99
   text: 还有 {count} 道题要答对才算复习完。
+toCorrect:
+  source: d1f31o
+  linted: czni6q
+  text: 待订正的错题：{count}
+allCorrected:
+  source: et5ev3
+  linted: p1xm3y
+  text: 这个测验的错题都已订正。
+toQuiz:
+  source: n1e660
+  linted: dq4dvj
+  text: 返回测验
 interview:
   source: xh2nhs
   linted: dc3mea

@@ -52,10 +52,8 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
   const unanswered = marks.indexOf(undefined);
   const isOpen = linked !== -1;
   const current = isOpen ? linked : findResumption(entries, unanswered);
-  const [practiceRounds, setPracticeRounds] = useState(0);
   const [solved, setSolved] = useState<readonly string[]>([]);
-  const following = marks.findIndex((mark, index) => index > current && (practiceRounds === 0 || mark === "wrong"));
-  const next = following === RESULT ? unanswered : following;
+  const next = current + 1 < entries.length ? current + 1 : unanswered;
   // A visit to the quiz is one entry of the history, so Back leaves it.
   const goTo = (step: number): void => {
     const entry = entries[step];
@@ -74,10 +72,6 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
     if (entered.current !== linked) enterStep(box.current?.querySelector("[data-current]"));
     entered.current = linked;
   }, [box, linked]);
-  const practice = (): void => {
-    setPracticeRounds(practiceRounds + 1);
-    goTo(marks.indexOf("wrong"));
-  };
   return (
     <div
       ref={box}
@@ -104,7 +98,6 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
             data-current={index === current ? "" : undefined}
           >
             <Question
-              key={practiceRounds}
               card={card}
               item={item}
               occasion="quiz"
@@ -120,7 +113,7 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
         <div className="quiz-result" role="group" aria-label={quizText.result()} tabIndex={-1} data-current="">
           <LoadBoundary>
             <Suspense fallback={<p>{labText.loading()}</p>}>
-              <QuizResult ids={entries.map(({ id }) => id)} marks={marks} solved={solved} onPractice={practice} />
+              <QuizResult ids={entries.map(({ id }) => id)} marks={marks} solved={solved} />
             </Suspense>
           </LoadBoundary>
         </div>

@@ -15,26 +15,24 @@ interface Props {
   readonly marks: readonly (Mark | undefined)[];
   /** The questions that were solved in this visit, at any attempt. */
   readonly solved: readonly string[];
-  readonly onPractice: () => void;
 }
 
-/** The end of a chapter's quiz, with the next step: practice after a weak result, and otherwise the next chapter. */
-export function QuizResult({ ids, marks, solved, onPractice }: Props): ReactNode {
+/** The end of a chapter's quiz, with the next step: the review after a weak result, and otherwise the next chapter. */
+export function QuizResult({ ids, marks, solved }: Props): ReactNode {
   const { progress } = useProgress();
   const chapter = useChapter();
   const marked = (mark: Mark): readonly string[] => ids.filter((_, index) => marks[index] === mark);
   const missed = marked("wrong");
-  const corrected = marked("corrected").length;
   const retried = missed.filter((id) => solved.includes(id)).length;
   const isWeak = missed.length - retried > ids.length / 3;
+  const review = reviewOf(missed);
   const next = stepAfter(chapter);
   const unsolved = labItems.find(
     (lab) => lab.page === chapter?.id && lab.placement === "lesson" && !isItemSolved(progress, lab),
   );
   return (
     <>
-      <Score right={marked("right").length} of={ids.length} missed={missed}>
-        {corrected === 0 ? null : <p>{quizText.corrected({ count: corrected })}</p>}
+      <Score right={marked("right").length} corrected={marked("corrected").length} of={ids.length} missed={missed}>
         {retried === 0 ? null : <p>{quizText.retried({ count: retried })}</p>}
         <p>{missed.length === 0 ? quizText.returnsLater() : quizText.inReview({ count: missed.length })}</p>
       </Score>
@@ -50,11 +48,9 @@ export function QuizResult({ ids, marks, solved, onPractice }: Props): ReactNode
         </>
       )}
       <p className="quiz-buttons">
-        {missed.length === 0 ? null : (
-          <button type="button" className={isWeak ? "button-main" : "button-quiet"} onClick={onPractice}>
-            {quizText.practiceMissed({ count: missed.length })}
-          </button>
-        )}
+        <Link className={isWeak ? "button-main" : "button-quiet"} to={review.to}>
+          {review.label}
+        </Link>
         <Link className={isWeak ? "button-quiet" : "button-main"} to={next.to}>
           {next.label}
         </Link>
@@ -63,7 +59,14 @@ export function QuizResult({ ids, marks, solved, onPractice }: Props): ReactNode
   );
 }
 
-function stepAfter(chapter: ReturnType<typeof useChapter>): Readonly<Record<"to" | "label", string>> {
+type Destination = Readonly<Record<"to" | "label", string>>;
+
+function reviewOf(missed: readonly string[]): Destination {
+  if (missed.length === 0) return { to: "/review/", label: quizText.toReview() };
+  return { to: `/review/?missed=${missed.join(",")}`, label: quizText.reviewMissed({ count: missed.length }) };
+}
+
+function stepAfter(chapter: ReturnType<typeof useChapter>): Destination {
   if (chapter === undefined) return { to: "/map/", label: quizText.toMap() };
   const next = chapter.part.chapters.find(({ order }) => order === chapter.order + 1);
   // A part ends with an incident, below the quiz of its last chapter.

@@ -11,6 +11,8 @@ const SECTIONS_MAX = 3;
 
 interface Props {
   readonly right: number;
+  /** The mistakes that a review has corrected, which count too. */
+  readonly corrected: number;
   readonly of: number;
   /** The ids of the questions whose sections are worth rereading. */
   readonly missed: readonly string[];
@@ -18,14 +20,15 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The end of a quiz or a round: its first attempts, and the sections behind its mistakes. */
-export function Score({ right, of, missed, children }: Props): ReactNode {
+/** The end of a quiz or a round: its score, and the sections behind its mistakes. */
+export function Score({ right, corrected, of, missed, children }: Props): ReactNode {
   return (
     <>
       <div className="quiz-score">
-        <DoneMark isDone={right === of}>{`${right}/${of}`}</DoneMark>
+        <DoneMark isDone={right + corrected === of}>{`${right + corrected}/${of}`}</DoneMark>
         <div>
           <strong>{quizText.score({ right, of })}</strong>
+          {corrected === 0 ? null : <p>{quizText.corrected({ count: corrected })}</p>}
           {children}
         </div>
       </div>

@@ -3,8 +3,11 @@ import type { Progress } from "../../../runtime/storage/progress.ts";
 import { interviewMarkOf, interviewVersionOf, missedItemsOf } from "../../../runtime/storage/work/interview-marks.ts";
 import type { Occasion } from "../../../runtime/storage/work/quiz-progress.ts";
 import type { ScheduledReview } from "../../../runtime/storage/work/review-queue.ts";
-import { course } from "../../../ui/contents/course.ts";
+import { LAB_INDEX_PATH } from "../../../ui/contents/book.ts";
+import { currentPageOf } from "../../../ui/contents/contents.ts";
+import { course, furtherQuestionsOf } from "../../../ui/contents/course.ts";
 import { interviewQuestions, pointCards, subjectQuestions } from "../interview/interview-data.ts";
+import { questionIndex } from "../question-index.ts";
 import { quizText } from "../text/quiz.ts";
 import { reviewText } from "../text/review.ts";
 
@@ -35,6 +38,24 @@ export function dueDeck(scheduled: readonly ScheduledReview[], now: number): Dec
     caption: reviewText.due({ count: ids.length }),
     ending: next === undefined ? reviewText.empty() : reviewText.nextDue({ date: dates.format(next.dueAt) }),
     exit: { to: "/map/", label: quizText.toMap() },
+  };
+}
+
+/** Those of a quiz's mistakes that are still to be corrected. Undefined if the book has none of the questions. */
+export function missedDeck(missed: readonly string[], scheduled: readonly ScheduledReview[]): Deck | undefined {
+  const known = missed.find((id) => Object.hasOwn(questionIndex, id));
+  const page = currentPageOf(questionIndex[known ?? ""]?.page ?? "");
+  if (known === undefined || page === undefined) return undefined;
+  const ids = scheduled.filter(({ id, last }) => last === "wrong" && missed.includes(id)).map(({ id }) => id);
+  const isFurther = furtherQuestionsOf(page.id).includes(known);
+  return {
+    name: `missed=${missed.join(",")}`,
+    ids,
+    occasion: "review",
+    isChosen: true,
+    caption: reviewText.toCorrect({ count: ids.length }),
+    ending: reviewText.allCorrected(),
+    exit: { to: isFurther ? `${LAB_INDEX_PATH}#quiz-${known}` : `${page.path}#quiz`, label: reviewText.toQuiz() },
   };
 }
 

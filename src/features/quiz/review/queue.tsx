@@ -12,12 +12,12 @@ import { useProgress } from "../../../ui/use-progress.ts";
 import { useVisitTime } from "../../../ui/use-visit-time.ts";
 import { CramChoice } from "./cram-choice.tsx";
 import { DeckRounds } from "./deck-rounds.tsx";
-import { cramDeck, dueDeck, interviewDeck, withTickedQuestions } from "./decks.ts";
+import { cramDeck, dueDeck, interviewDeck, missedDeck, withTickedQuestions } from "./decks.ts";
 import { MissedCauses } from "./missed-causes.tsx";
 import { useSchedule } from "./use-schedule.ts";
 import "./review.lazy.css";
 
-/** What is due, or the deck that `?chapters=a,b` or `?interview=all` selects. */
+/** What is due, or the deck that `?chapters=a,b`, `?missed=a/x,a/y` or `?interview=all` selects. */
 export function Queue(): ReactNode {
   const schedule = useSchedule();
   const { progress } = useProgress();
@@ -28,12 +28,13 @@ export function Queue(): ReactNode {
     [progress, schedule],
   );
   const query = new URLSearchParams(search);
-  const named = query.get("chapters")?.match(/[^,\s]+/g) ?? [];
+  const named = listIn(query, "chapters");
   const unknown = named.filter((name) => quizPageOf(name) === undefined);
   const crammed = [...new Set(named.flatMap((name) => quizPageOf(name) ?? []))];
   const selection = query.get("interview");
   const interview = selection === null ? undefined : interviewDeck(selection, progress);
-  const deck = interview ?? (crammed.length > 0 ? cramDeck(crammed) : dueDeck(scheduled, now));
+  const linked = interview ?? missedDeck(listIn(query, "missed"), scheduled);
+  const deck = linked ?? (crammed.length > 0 ? cramDeck(crammed) : dueDeck(scheduled, now));
   const causes = deck.isChosen ? [] : dueCauses(progress.items, schedule, now);
   const problems = [
     ...(unknown.length > 0 ? [reviewText.unknownChapters({ names: unknown.join(", ") })] : []),
@@ -55,9 +56,13 @@ export function Queue(): ReactNode {
       ))}
       <DeckRounds deck={deck} scheduled={withTickedQuestions(scheduled, progress)} now={now} empty={empty} />
       {causes.length === 0 ? null : <MissedCauses causes={causes} />}
-      {interview === undefined ? <CramChoice initial={crammed} /> : null}
+      {linked === undefined ? <CramChoice initial={crammed} /> : null}
     </div>
   );
+}
+
+function listIn(query: URLSearchParams, name: string): readonly string[] {
+  return query.get(name)?.match(/[^,\s]+/g) ?? [];
 }
 
 function quizPageOf(chapter: string): string | undefined {

@@ -29,8 +29,12 @@ export function RoundSummary({ round, outlook, actions }: SummaryProps): ReactNo
   const missedCards = missed.flatMap((id) => recapOf(progress, id) ?? []);
   return (
     <div ref={enterStep} className="quiz-result" role="group" aria-label={quizText.result()} tabIndex={-1}>
-      <Score right={right} of={marks.length} missed={missed.filter((id) => recapOf(progress, id) === undefined)}>
-        {corrected === 0 ? null : <p>{quizText.corrected({ count: corrected })}</p>}
+      <Score
+        right={right}
+        corrected={corrected}
+        of={marks.length}
+        missed={missed.filter((id) => recapOf(progress, id) === undefined)}
+      >
         <p>{outlook}</p>
       </Score>
       {missedCards.length === 0 ? null : (
