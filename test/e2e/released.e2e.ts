@@ -44,6 +44,17 @@ test("a released address leads to today's with its query and hash, in each langu
   }
 });
 
+test("a link to a former heading leads to the section that replaced it", async ({ page }) => {
+  for (const [former, path, id] of [
+    ["/ingress-l4/#why-the-pod-sees-a-nodes-address", "/in-and-out/", "#a-load-balancer-in-front-of-the-nodes"],
+    ["/zh-Hans/pod-to-service/#the-reply-connection-tracking", "/zh-Hans/packet/", "#conntrack"],
+  ]) {
+    await page.goto(former);
+    await expect(page).toHaveURL(path + id);
+    await expect(page.locator(id)).toBeInViewport();
+  }
+});
+
 test("a missing page offers search and the contents", async ({ page }) => {
   await page.goto("/404.html");
   await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");

@@ -25,6 +25,7 @@ import { makeGlossary, readGlossary } from "../../cards/glossary.ts";
 import { readApplication } from "../../lab-files/application.ts";
 import { type DataFile, makeCards } from "../../cards/lab-cards.ts";
 import { storedHashesById } from "../../cards/stored-hashes.ts";
+import { forwardMovedSections } from "./moved-sections.ts";
 import { listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
 import { linkSection } from "./lessons.ts";
@@ -159,7 +160,7 @@ async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise
   const files = [
     {
       name: "forwards.json",
-      data: { ...makeForwards(pages, quizzes, labs), ...forwardRetiredLabs() },
+      data: { ...makeForwards(pages, quizzes, labs), ...forwardRetiredLabs(), ...forwardMovedSections(siteDir, pages) },
     },
     { name: "questions.json", data: { ...storedHashesById(quizzes), ...hashInterview(siteDir) } },
     { name: "home.json", data: resultOf({ kind: "home" }) },

@@ -3,7 +3,7 @@ import useBaseUrl from "@docusaurus/useBaseUrl";
 import { useEffect } from "react";
 import { anchorOf } from "../../../runtime/protocol/card.ts";
 
-/** Follows a link to a lab or a question that has left this page. `onlyTo` allows one destination. */
+/** Follows a link to a lab, a question or a section that has left this page. `onlyTo` allows one destination. */
 export function useForwarding(chapter: string, onlyTo?: string): void {
   const history = useHistory();
   const { search, hash } = useLocation();
@@ -15,15 +15,9 @@ export function useForwarding(chapter: string, onlyTo?: string): void {
     if (anchor === "" || document.getElementById(anchor) !== null) return undefined;
     let isCurrent = true;
     const follow = async (): Promise<void> => {
-      const { default: forwards } = await import("@generated/workbook/default/forwards.json");
-      const targets = forwards as Readonly<Record<string, string>>;
-      const [path, moved] = (targets[`${chapter}#${anchor}`] ?? targets[`#${anchor}`])?.split("#") ?? [];
-      // A lab on this page has no anchor while it is loading.
-      const isStillHere = base + path?.slice(1) === history.location.pathname && moved === anchor;
-      // A shared link keeps its recording in the hash.
-      const newHash = lab === null || hash === "" ? `#${moved}` : hash;
-      if (path !== undefined && path === (onlyTo ?? path) && !isStillHere && isCurrent)
-        history.replace({ pathname: base + path.slice(1), search, hash: newHash });
+      const { destinationOf } = await import("./forwards.ts");
+      const destination = destinationOf({ chapter, anchor, isLab: lab !== null, onlyTo }, base, history.location);
+      if (destination !== undefined && isCurrent) history.replace(destination);
     };
     // Offline, the list may be missing, and the reader stays at the top of the chapter.
     follow().catch(() => undefined);
