@@ -6,7 +6,9 @@ import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { expect, screenOf, test, type, waitForPrompt } from "./support/page.ts";
+import { openQuestion } from "./support/quiz.ts";
 import { benchAt, labAt } from "./support/stored-work.ts";
+import { QUIZ, TERMINATION } from "./support/termination-quiz.ts";
 
 test.beforeEach(({ page }) =>
   addInitScript(page, () => {
@@ -33,6 +35,19 @@ for (const id of ["probes/slow-starter", "project/open"])
       await expect(file).toHaveValue("# newer\n");
     },
   );
+
+test("a restored question has the newer draft", async ({ page }) => {
+  const question = QUIZ.find(({ kind }) => kind === "command")!;
+  const field = (await openQuestion(page, TERMINATION, question)).locator("textarea");
+  await field.fill("older");
+  // A later page in this tab has the same `sessionStorage`.
+  await page.evaluate(() => {
+    for (const [key, text] of Object.entries(sessionStorage))
+      sessionStorage.setItem(key, text.replace("older", "newer"));
+  });
+  await restore(page);
+  await expect(field).toHaveValue("newer");
+});
 
 test("a restored exam has the newer commands", async ({ page, context }) => {
   const id = drawPaper({ exam: "cka", domain: "storage", seed: 1 }, { exams: curricula.exams, source: dataFiles });

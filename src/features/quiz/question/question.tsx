@@ -1,6 +1,7 @@
 import { isProduced, type Item, itemWordsFor, shuffled, variantFor, variantsOf } from "@workbook/labs";
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { onPageRestored } from "../../../runtime/storage/page-restore.ts";
 import { latestQuizDraft, storeQuizDraft } from "../../../runtime/storage/work/quiz-drafts.ts";
 import {
   isCounted,
@@ -42,7 +43,8 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   const version = { id: `${card.chapter}/${item.id}`, hash: card.hashes[item.id] ?? null };
   const stored = storedAnswers(useProgress().progress, version);
   const nextTurn = (): number => stored.length + (practiced.get(version.id) ?? 0);
-  const [draft] = useState(() => latestQuizDraft([version], occasion));
+  const [draft, setDraft] = useState(() => latestQuizDraft([version], occasion));
+  useEffect(() => onPageRestored(() => setDraft(latestQuizDraft([version], occasion) ?? draft)));
   // A round asks a missed question afresh, whereas a quiz returns to the unfinished attempt.
   const [turn, setTurn] = useState(() => (occasion === "quiz" ? draft?.turn : undefined) ?? nextTurn());
   // Set by the answer, so that storing it does not relabel the attempt on the screen.
@@ -75,7 +77,7 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   return (
     <div ref={element} data-item={item.id} className={isLive ? undefined : "quiz-served"}>
       <Attempt
-        key={turn}
+        key={`${turn} ${draft?.text}`}
         {...props}
         variant={variant}
         runName={{ chapter: card.chapter, item: item.id, variant: variantIndex }}
