@@ -61,19 +61,18 @@ function learnerIn(browser: Browser) {
     },
     /** Types at the end of the lab's file. */
     append: async (text: string): Promise<void> => {
-      await waitForGrade();
+      await waitFor("[data-bench] [data-ready]");
       await evaluate(`((area) => (area.focus(), area.setSelectionRange(1e6, 1e6)))(${find(EDITOR)})`);
       await type(text);
       await poll(`localStorage.getItem("workbook.record")`).toContain(text);
     },
     /** A classmate has solved the lab, and leaves nothing in this browser. */
     linkToSolved: async (id: string): Promise<string> => {
-      const { version, solution, level } = labOf(id)!;
+      const { version, solution } = labOf(id)!;
       const score = { passed: false, points: 0, maxPoints: 0, attempts: 0, hints: 0, savedAt: 1 };
       const work = { ...score, version, files: solution.files, answers: answersOf(solution.answers) };
       await importText(JSON.stringify({ ...noProgress, labs: { [id]: work } }));
       await openLab(`/embed/?lab=${id}`);
-      if (level === undefined) await click(".wb-apply");
       await waitFor(SOLVED);
       await click(".studio-menu > button");
       const { href, origin } = new URL(await textFrom("Copy a link to this moment"));

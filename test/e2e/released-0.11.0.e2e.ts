@@ -20,26 +20,27 @@ async function expectRecord(page: Page): Promise<void> {
   await expect(rowOf("first-steps")).toContainText("1 of 14 done");
   await expect(page.locator("[data-due]")).toHaveText("Review (8 due)");
   await expect(page.locator(".standing .button-main")).toHaveAttribute("href", "/probes/#four-ways-to-check");
-  const earlier = page.locator("details, li", { hasText: "Traffic arrives before the Pod listens" }).last();
+  const earlier = page.locator("#earlier-work summary", { hasText: "Traffic arrives before the Pod listens" });
   await expect(earlier).toContainText("Solved, 2 of 2 points");
 
-  await page.goto("/probes/#summary");
+  await page.goto("/probes/#quiz");
   const marks = page.locator(".quiz-steps [data-mark]");
   for (const [index, mark] of ["right", "none", "wrong"].entries())
     await expect(marks.nth(index)).toHaveAttribute("data-mark", mark);
   const answer = page.locator(".chapter-question");
+  await answer.locator("summary").click();
   await expect(answer.locator("input:checked")).toHaveCount(4);
   await expect(answer.locator("li:nth-of-type(-n + 4) input:checked")).toHaveCount(4);
   await expect(answer).toContainText("2 points will come back in your review.");
 
   await page.goto("/real-cluster/");
-  await expect(page.getByText("Finished", { exact: true })).toBeVisible();
+  await expect(page.getByRole("status").filter({ hasText: "Finished" })).toBeVisible();
 }
 
 async function expectClusters(page: Page): Promise<void> {
   const bench = await labAt(page, RUN_A_POD);
   await expect(screenOf(bench)).toContainText("kubectl run greeter --image=nginx:1.27");
-  await expect(bench.getByText("Your best work earned 5 of 5 points.")).toBeVisible();
+  await expect(bench.locator(".lab-guide")).toContainText("Your best work earned 5 of 5 points.");
   await expect(screenOf(await labAt(page, "controllers-tour/relabel-a-pod"))).toContainText("label pod web-2 app-");
   await expectNames(await benchAt(page, "/probes/?lab=play/probes"), "configmaps", "mine");
 
@@ -58,7 +59,7 @@ async function expectClusters(page: Page): Promise<void> {
 
 async function expectKeptCopies(page: Page): Promise<void> {
   await page.goto("/progress/");
-  const copies = page.locator("#backups li");
+  const copies = page.locator(".other-copies fieldset");
   await expect(copies).toHaveCount(3);
   for (const title of ["Catch a Terminating Pod", "Save the requests"])
     await expect(copies.filter({ hasText: title })).toHaveCount(1);
