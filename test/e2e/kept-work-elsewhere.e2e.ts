@@ -130,11 +130,13 @@ async function importMistake(learner: Learner): Promise<void> {
 }
 
 async function correctTicks(learner: Learner): Promise<void> {
-  const { goto, reload, click, poll, waitFor, expectText } = learner;
+  const { goto, reload, evaluate, find, click, poll, expectText } = learner;
   const openAnswer = async (): Promise<void> => {
-    await waitFor(`${ANSWER} input:enabled`);
-    if ((await learner.evaluate(`${learner.find(`${ANSWER} details[open]`)} === null`)) === true)
-      await click(`${ANSWER} summary`);
+    // The page's script takes the question over once it is near the window.
+    await poll(`(${find(ANSWER)}.scrollIntoView({ behavior: "instant" }), !${find(`${ANSWER} input`)}.disabled)`).toBe(
+      true,
+    );
+    if ((await evaluate(`${find(`${ANSWER} details`)}.open`)) === false) await click(`${ANSWER} summary`);
   };
   const tick = (number: number) => click(`${ANSWER} li:nth-of-type(${number}) input`);
   await goto(`${TERMINATION}#summary`);

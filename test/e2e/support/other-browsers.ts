@@ -23,8 +23,14 @@ function launch(command: string, args: readonly string[]): { output: () => strin
   const exited = once(child, "exit");
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream?.on("data", (data) => (output += String(data)));
+  const kill = (): void => {
+    if (child.pid !== undefined && child.exitCode === null && child.signalCode === null) process.kill(-child.pid);
+  };
+  // A test that runs out of time does not reach its end.
+  process.once("exit", kill);
   const end = async (): Promise<void> => {
-    if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid);
+    process.off("exit", kill);
+    kill();
     await exited;
   };
   return { output: () => output, end };
@@ -88,7 +94,9 @@ export async function withWebKit(site: string, use: (browser: Browser) => Promis
   expect(binary, "install webkit2gtk-driver").not.toBe("");
   const port = await freePort();
   const proxy = await recordingProxy(site);
-  const { end } = launch("xvfb-run", ["-a", "-s", "-screen 0 1400x900x24", "WebKitWebDriver", `--port=${port}`]);
+  // Without a graphics card, compositing takes most of the processor.
+  const driver = ["env", "WEBKIT_DISABLE_COMPOSITING_MODE=1", "WebKitWebDriver", `--port=${port}`];
+  const { end } = launch("xvfb-run", ["-a", "-s", "-screen 0 1400x900x24", ...driver]);
   const send = async (path: string, body: object) => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, { method: "POST", body: JSON.stringify(body) });
     const { value } = await response.json();
