@@ -2,7 +2,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Backup, writeBackup } from "./backup-file.ts";
 import { readBackup } from "./read-backup.ts";
-import { collectBackup, deleteAllWork, importBackup, openOtherCopy } from "./backup.ts";
+import { deleteAllWork, importBackup, openOtherCopy } from "./backup.ts";
+import { collectBackup } from "./collect-backup.ts";
 import { NO_BOOKMARK, readBookmark, storeBookmark } from "../runtime/storage/bookmark.ts";
 import { claimLab } from "../runtime/storage/claim-lab.ts";
 import { finishAttempt, newAttempt, withWork } from "../kinds/exam/exam-attempt.ts";

@@ -1,8 +1,9 @@
-// All of a learner's work in this browser: collected, imported and deleted. A new kind of work belongs in all three.
+// Imports and deletes all of a learner's work. A new kind of work belongs in both, and in `collect-backup.ts`.
 import { ifReadable } from "../runtime/storage/attempt-store.ts";
 import type { Backup, OtherCopy, WorkCopy } from "./backup-file.ts";
-import { type MergeChoice, chooseCopies, copiesIn, withAnswerOf } from "./backup-merge.ts";
-import { keepOtherCopy, otherCopyStore } from "./other-copies.ts";
+import { type MergeChoice, chooseCopies, copiesIn, dateOf, hasMore, withAnswerOf } from "./backup-merge.ts";
+import { collectBackup } from "./collect-backup.ts";
+import { OTHER_COPY_SCHEMA, otherCopyStore } from "./other-copies.ts";
 import { claimLab, revokeClaims } from "../runtime/storage/claim-lab.ts";
 import { queuedIds, storedQueue } from "../runtime/storage/command-queue.ts";
 import { forgetDrill } from "../kinds/drill/drill-store.ts";
@@ -10,7 +11,7 @@ import { examStore } from "../kinds/exam/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../kinds/incident/incident-attempt.ts";
 import { ignoreErrors } from "../runtime/storage/ignore-errors.ts";
 import { momentStore } from "../runtime/storage/moment-store.ts";
-import { loadPlace, mergePlace, PLACE_KEY } from "../runtime/storage/place.ts";
+import { mergePlace, PLACE_KEY } from "../runtime/storage/place.ts";
 import { isUnsaved, progressStore } from "../runtime/storage/progress-store.ts";
 import { dateAfter, mergeProgress, noProgress } from "../runtime/storage/progress.ts";
 import { isSameSet, mergeProjects, versionsIn } from "../kinds/project/project-history.ts";
@@ -18,43 +19,6 @@ import type { Project } from "../runtime/storage/work/project-format.ts";
 import { projectStore, storedProject } from "../kinds/project/project-store.ts";
 import { stageCopiesIn } from "../kinds/upgrade/stage-copies.ts";
 import { deleteOldData } from "../runtime/storage/upgrade/old-progress.ts";
-
-interface CollectedBackup {
-  /** Includes what the browser has refused to store. */
-  readonly backup: Backup;
-  /** The ids of stored work that the backup lacks, because it is damaged, too long or from a newer release. */
-  readonly unreadable: readonly string[];
-  /** Whether it lacks scores or answers that were set aside as damaged. */
-  readonly hasDamagedProgress: boolean;
-  /** False if the browser's database could not be read. */
-  readonly isComplete: boolean;
-}
-
-export async function collectBackup(): Promise<CollectedBackup> {
-  const { clusters, unreadable, isComplete } = await momentStore().list();
-  const { progress, storageError } = progressStore().state();
-  const papers = examStore.list();
-  return {
-    backup: {
-      ...progress,
-      incidents: incidentStore.list(),
-      papers,
-      clusters,
-      projects: projectStore.list(),
-      otherCopies: otherCopyStore.list(),
-      place: loadPlace(),
-      queues: Object.fromEntries(queuedIds().map((id) => [id, storedQueue(id).read()])),
-    },
-    unreadable: [
-      ...new Set([
-        ...unreadable,
-        ...[incidentStore, examStore, projectStore, otherCopyStore].flatMap((store) => store.unreadable()),
-      ]),
-    ],
-    hasDamagedProgress: storageError === "damaged",
-    isComplete: isComplete || storageError === "denied",
-  };
-}
 
 export function deleteAllWork(): void {
   // A tab that is still running would store its work again.
@@ -131,6 +95,20 @@ function setAside(present: WorkCopy): boolean {
   if (keepOtherCopy(present) || progressStore().state().storageError === "denied") return true;
   for (const { id } of otherCopyStore.list()) if (!before.has(id)) otherCopyStore.remove(id);
   return false;
+}
+
+/** Keeps a copy, unless the same work is kept already. Returns false if it lasts only as long as the page. */
+function keepOtherCopy(copy: WorkCopy): boolean {
+  if (!hasMore(copy, { id: copy.id })) return true;
+  const isSame = (other: WorkCopy): boolean => other.id === copy.id && !hasMore(copy, other) && !hasMore(other, copy);
+  const kept = otherCopyStore.list().find((other) => isSame(other.copy));
+  // Queued lines alone have no date.
+  const savedAt = dateOf(copy) < 0 ? Date.now() : dateOf(copy);
+  let id = `${copy.id}@${savedAt}`;
+  while (otherCopyStore.find(id) !== undefined) id += "+";
+  const entry = kept ?? { schema: OTHER_COPY_SCHEMA, id, savedAt, copy };
+  otherCopyStore.restore(entry);
+  return !otherCopyStore.isUnsaved(entry.id);
 }
 
 function storeProject(project: Project): boolean {

@@ -3,15 +3,14 @@ import { isLines, isRecord } from "../runtime/protocol/record.ts";
 import { type AttemptStore, createAttemptStore } from "../runtime/storage/attempt-store.ts";
 import { readLab } from "../runtime/storage/read-progress.ts";
 import { examStore } from "../kinds/exam/exam-attempt.ts";
-import type { OtherCopy, WorkCopy } from "./backup-file.ts";
-import { dateOf, hasMore } from "./backup-merge.ts";
+import type { OtherCopy } from "./backup-file.ts";
 import { readCluster } from "./read-cluster.ts";
 
-const SCHEMA = "workbook.copy/v1";
+export const OTHER_COPY_SCHEMA = "workbook.copy/v1";
 
 export const otherCopyStore: AttemptStore<OtherCopy> = createAttemptStore({
   prefix: "workbook.copy.",
-  schema: SCHEMA,
+  schema: OTHER_COPY_SCHEMA,
   isValid: ({ copy }) => {
     const { id, lab, cluster, paper, queued = [] } = isRecord(copy) ? copy : {};
     const parts = [lab && readLab(lab), cluster && readCluster(cluster), paper && examStore.parse(paper)];
@@ -19,17 +18,3 @@ export const otherCopyStore: AttemptStore<OtherCopy> = createAttemptStore({
     return typeof id === "string" && isLines(queued) && parts.filter(isRecord).length === present.length;
   },
 });
-
-/** Keeps a copy, unless the same work is kept already. Returns false if it lasts only as long as the page. */
-export function keepOtherCopy(copy: WorkCopy): boolean {
-  if (!hasMore(copy, { id: copy.id })) return true;
-  const isSame = (other: WorkCopy): boolean => other.id === copy.id && !hasMore(copy, other) && !hasMore(other, copy);
-  const kept = otherCopyStore.list().find((other) => isSame(other.copy));
-  // Queued lines alone have no date.
-  const savedAt = dateOf(copy) < 0 ? Date.now() : dateOf(copy);
-  let id = `${copy.id}@${savedAt}`;
-  while (otherCopyStore.find(id) !== undefined) id += "+";
-  const entry = kept ?? { schema: SCHEMA, id, savedAt, copy };
-  otherCopyStore.restore(entry);
-  return !otherCopyStore.isUnsaved(entry.id);
-}

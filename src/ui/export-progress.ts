@@ -1,5 +1,5 @@
 import { BACKUP_MEBIBYTES_MAX, writeBackup } from "../backup/backup-file.ts";
-import { collectBackup } from "../backup/backup.ts";
+import { collectBackup } from "../backup/collect-backup.ts";
 import { noticesText } from "../text/notices.ts";
 import { storageText } from "../text/storage.ts";
 import { download } from "./download.ts";

@@ -203,7 +203,7 @@ test("the unfinished incident that 0.4.0 stored opens with its output and its ed
   );
   clearBrowser();
   for (const [id, text] of Object.entries(workbook.stores.moments)) database.set(id, text);
-  const { backup } = await (await import("../../src/backup/backup.ts")).collectBackup();
+  const { backup } = await (await import("../../src/backup/collect-backup.ts")).collectBackup();
   expect(backup.clusters.map(({ moment }) => moment.lab)).toEqual([...database.keys()]);
   const { session, drafts, transcript } = await openLab("incident/0x58b0p4f8k8fhqbq5a4");
   expect(transcript.text).toContain("configmap/seen created");
@@ -216,7 +216,7 @@ test("an export names the stored work that it cannot read", async () => {
   clearBrowser();
   database.set("play/free", "{");
   for (const key of ["incident.incident/a", "exam.paper/b", "progress"]) local.set(`workbook.${key}`, "{");
-  expect(await (await import("../../src/backup/backup.ts")).collectBackup()).toMatchObject({
+  expect(await (await import("../../src/backup/collect-backup.ts")).collectBackup()).toMatchObject({
     unreadable: ["play/free", "incident/a", "paper/b"],
     hasDamagedProgress: true,
   });
@@ -266,7 +266,7 @@ function afterImport(check: (work: Work) => Promise<void>): Cell {
 async function exportAndImport(): Promise<void> {
   const { readBackup } = await import("../../src/backup/read-backup.ts");
   const { writeBackup } = await import("../../src/backup/backup-file.ts");
-  const collected = await (await import("../../src/backup/backup.ts")).collectBackup();
+  const collected = await (await import("../../src/backup/collect-backup.ts")).collectBackup();
   const { text, omitted } = writeBackup(collected.backup);
   expect({ ...collected, omitted }).toMatchObject({ isComplete: true, unreadable: [], omitted: [] });
   clearBrowser();

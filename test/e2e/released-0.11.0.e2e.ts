@@ -17,7 +17,8 @@ async function expectRecord(page: Page): Promise<void> {
   await expect(page.getByText("2 of 70 levels solved")).toBeVisible();
   const rowOf = (chapter: string) => page.locator(`li[data-chapter="${chapter}"] > .chapter-list-mark`);
   await expect(rowOf("termination")).toContainText("2 of 10 done");
-  await expect(rowOf("first-steps")).toContainText("1 of 14 done");
+  await expect(rowOf("first-steps")).toContainText("1 of 4 done");
+  await expect(page.locator("summary", { hasText: "1 of 14 done" })).toContainText("First steps");
   await expect(page.locator("[data-due]")).toHaveText("Review (8 due)");
   await expect(page.locator(".standing .button-main")).toHaveAttribute("href", "/probes/#four-ways-to-check");
   const earlier = page.locator("#earlier-work summary", { hasText: "Traffic arrives before the Pod listens" });
@@ -65,7 +66,7 @@ async function expectKeptCopies(page: Page): Promise<void> {
     await expect(copies.filter({ hasText: title })).toHaveCount(1);
   await copies.filter({ hasText: "Run your first Pod" }).getByRole("button", { name: "Use this copy" }).click();
   await expect(page.getByText("That copy is now your present work.")).toBeVisible();
-  await expect(page.locator('li[data-chapter="first-steps"] > .chapter-list-mark')).toContainText("1 of 14 done");
+  await expect(page.locator('li[data-chapter="first-steps"] > .chapter-list-mark')).toContainText("1 of 4 done");
   await expect(screenOf(await labAt(page, RUN_A_POD))).toContainText("kubectl run greeter --image=httpd:2.4");
 }
 
