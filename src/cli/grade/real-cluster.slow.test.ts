@@ -221,7 +221,7 @@ test("only the objects that the checks read are applied, after a quota", async (
   const ran = await workbook("grade", "extra", "--kubeconfig", "config");
   expect(ran).toMatchObject({
     code: 0,
-    error: expect.stringContaining(cliText.unreadObject({ object: "Ingress extra" })),
+    error: expect.stringContaining(cliText.unreadObject({ object: "extra: Ingress extra" })),
   });
   const applied = requests.flatMap((line) => /^PATCH .*\/(\w+\/[\w-]+)\?/.exec(line)?.[1] ?? []);
   expect(applied).toEqual(["resourcequotas/workbook-grading", "services/app", "deployments/app"]);
