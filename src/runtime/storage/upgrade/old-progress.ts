@@ -1,8 +1,15 @@
 // Releases up to 0.10.0 kept the progress and the reader's place under keys of their own.
 import { ignoreErrors } from "../ignore-errors.ts";
-import type { ProgressStore } from "../progress-store.ts";
+import type { Progress } from "../progress.ts";
 
 type Texts = Pick<Storage, "getItem" | "setItem" | "removeItem">;
+
+/** What the upgrade needs of the `ProgressStore`, which calls it as it opens. */
+interface RecordStore {
+  readonly state: () => { readonly storageError: string | undefined };
+  update(change: (progress: Progress) => Progress): void;
+  merge(text: string): boolean;
+}
 
 const PROGRESS_KEY = "workbook.progress";
 const PLACE_KEY = "kube-workbook-place";
@@ -15,7 +22,7 @@ const MERGED_KEY = "workbook.progress.merged";
 const UNFINISHED_KEY = "workbook.progress.upgrading";
 
 /** Moves the old progress into the record before it returns. Only the completed pages follow later, because their rules are large. */
-export async function importOldProgress(storage: Texts, store: ProgressStore): Promise<void> {
+export async function importOldProgress(storage: Texts, store: RecordStore): Promise<void> {
   const text = storage.getItem(PROGRESS_KEY);
   // The record may need their room.
   for (const key of [PROGRESS_KEY, MERGED_KEY]) storage.removeItem(key);
