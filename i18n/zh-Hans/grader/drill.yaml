@@ -132,8 +132,8 @@ disclaimer:
   text: 演练不运行你的代码，只在模拟集群里运行清单，所以结果仅在所列假设下成立。
 undeclaredPort:
   source: i0ykzm
-  linted: lbrcir
-  text: '{users} 中设置了端口 {port}，演练假设它监听这个端口，但 Pod 只指明了 {ports}。请改正端口；如果程序确实监听该端口，就声明它。'
+  linted: cx1vga
+  text: 演练假设它监听端口 {port}（该端口设置在 {users} 中），但 Pod 只指明了 {ports}。请改正端口；如果程序确实监听该端口，就声明它。
 nearMiss:
   source: enubo1
   linted: mvwfi6
