@@ -151,7 +151,7 @@ export { findYamlSlip, type YamlSlip } from "./api/yaml/slips/slips.ts";
 export { printYaml } from "./api/yaml/print.ts";
 export { applyMergePatch, createMergePatch } from "./api/patches/merge-patch.ts";
 export { parseYaml, positionOf, YAML_BYTES_MAX, type YamlError } from "./api/yaml/yaml.ts";
-export { unifiedHunks } from "./foundations/formats/line-diff/line-edits.ts";
+export { type Edit, editsBetween, unifiedHunks } from "./foundations/formats/line-diff/line-edits.ts";
 export { gunzipFile } from "./foundations/formats/gzip.ts";
 export { helmIgnoreRules, isIgnoredByHelm } from "./clients/helm/ignore.ts";
 export { kubectl } from "./clients/kubectl/kubectl.ts";

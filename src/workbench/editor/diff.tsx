@@ -1,5 +1,5 @@
+import { editsBetween } from "@workbook/engine";
 import type { ReactNode } from "react";
-import { diffOf } from "../../pictures/views/object/diff.ts";
 
 interface Props {
   readonly before: string;
@@ -9,17 +9,22 @@ interface Props {
 }
 
 export function Diff({ before, after, context = 3 }: Props): ReactNode {
-  const lines = diffOf(before, after);
+  const lines = editsBetween(withOneLineEnd(before), withOneLineEnd(after));
   const isNear = (index: number): boolean =>
-    lines.slice(Math.max(0, index - context), index + context + 1).some(({ change }) => change !== "same");
+    lines.slice(Math.max(0, index - context), index + context + 1).some(({ kind }) => kind !== " ");
   return (
     <pre tabIndex={0}>
-      {lines.map(({ change, text }, index) => {
-        if (change === "added") return <ins key={index}>{`+ ${text}\n`}</ins>;
-        if (change === "removed") return <del key={index}>{`- ${text}\n`}</del>;
-        if (isNear(index)) return <span key={index}>{`  ${text}\n`}</span>;
+      {lines.map(({ kind, line }, index) => {
+        if (kind === "+") return <ins key={index}>{`+ ${line}`}</ins>;
+        if (kind === "-") return <del key={index}>{`- ${line}`}</del>;
+        if (isNear(index)) return <span key={index}>{`  ${line}`}</span>;
         return index === 0 || isNear(index - 1) ? <span key={index}>{"  …\n"}</span> : null;
       })}
     </pre>
   );
+}
+
+/** White space at the end of a file is no change. */
+function withOneLineEnd(text: string): string {
+  return text === "" ? "" : `${text.trimEnd()}\n`;
 }

@@ -1,10 +1,10 @@
-import type { ObjectView } from "@workbook/engine";
+import { type Edit, editsBetween, type ObjectView } from "@workbook/engine";
 import { type ReactNode, useMemo, useState } from "react";
 import { detailViewsText } from "../../text/detail-views.ts";
 import { Choice, Empty, Frame } from "../frame.tsx";
 import { formatDuration } from "../time/axis.tsx";
 import type { ViewProps } from "../view-props.ts";
-import { diffOf, type DiffLine, foldUnchanged } from "./diff.ts";
+import { foldUnchanged } from "./fold-unchanged.ts";
 import "./object.css";
 
 /** An object as YAML, with what changed between an earlier moment and the one shown. */
@@ -16,9 +16,9 @@ export function ObjectDiff({
 }: ViewProps<ObjectView>): ReactNode {
   const [isWhole, setWhole] = useState(false);
   // A new object is easier to read without a plus sign on every line.
-  const lines = useMemo(() => diffOf(before === "" ? after : before, after), [before, after]);
+  const lines = useMemo(() => editsBetween(before === "" ? after : before, after), [before, after]);
   if (choices.length === 0) return <Empty>{detailViewsText.noObjects()}</Empty>;
-  const changes = lines.filter(({ change }) => change !== "same").length;
+  const changes = lines.filter(({ kind }) => kind !== " ").length;
   const from = Math.min(Number(options["from"] ?? 0), live?.now ?? 0);
   const since =
     live === undefined ? detailViewsText.byCommands() : detailViewsText.after({ time: formatDuration(from) });
@@ -78,18 +78,19 @@ function stateOf(before: string, after: string, since: string): string {
   return after === "" ? detailViewsText.deleted({ since }) : detailViewsText.changed({ since });
 }
 
-function Line({ line }: { readonly line: DiffLine | number }): ReactNode {
+function Line({ line }: { readonly line: Edit | number }): ReactNode {
   if (typeof line === "number")
     return (
       <div className="diff-gap">{line === 1 ? detailViewsText.line() : detailViewsText.lines({ count: line })}</div>
     );
-  if (line.change === "same") return <div>{`  ${line.text}`}</div>;
-  return line.change === "added" ? (
-    <ins>{`+ ${line.text}`}</ins>
+  const text = line.line.replace(/\n$/, "");
+  if (line.kind === " ") return <div>{`  ${text}`}</div>;
+  return line.kind === "+" ? (
+    <ins>{`+ ${text}`}</ins>
   ) : (
     <del>
-      {`− ${line.text.replace(/\S.*/, "")}`}
-      <s>{line.text.trimStart()}</s>
+      {`− ${text.replace(/\S.*/, "")}`}
+      <s>{text.trimStart()}</s>
     </del>
   );
 }
