@@ -466,26 +466,30 @@ calico-and-cilium/explorable1.controls.gateway.label:
   linted: kx1kmz
   text: 默认路由
 calico-and-cilium/explorable1.results.0.text:
+  source: g0hcwt
+  linted: x8sdwr
+  text: '**Linux 拒绝添加默认路由**，因为 Pod 还没有地址，到不了网关。'
+calico-and-cilium/explorable1.results.1.text:
   source: 9ayn2k
   linted: 47rdkx
   text: '**ping 不通**。`worker-2` 没有通往这些 Pod 的路由，所以把 ping 包发给了路由器。'
-calico-and-cilium/explorable1.results.1.text:
+calico-and-cilium/explorable1.results.2.text:
   source: 71qr0w
   linted: z9cplj
   text: '**ping 包停在网桥上**，因为没有 veth pair 从网桥通往 Pod。'
-calico-and-cilium/explorable1.results.2.text:
+calico-and-cilium/explorable1.results.3.text:
   source: n1y1ux
   linted: lv38mz
   text: '**Pod 插上了网线，但还没有地址**。'
-calico-and-cilium/explorable1.results.3.text:
+calico-and-cilium/explorable1.results.4.text:
   source: reku9r
   linted: 9gtcai
   text: '**ping 包到了，应答却发不出去**。Pod 没有通往其他网络的路由。'
-calico-and-cilium/explorable1.results.4.text:
+calico-and-cilium/explorable1.results.5.text:
   source: lsr8wq
   linted: 95gxqe
   text: '**网桥直接转发**，ping 包从一个 veth pair 进入另一个，不经过路由。'
-calico-and-cilium/explorable1.results.5.text:
+calico-and-cilium/explorable1.results.6.text:
   source: 7nqjdl
   linted: bc3d46
   text: '**Pod 接通了**。应答沿默认路由返回。'

@@ -78,6 +78,10 @@ unplugged:
   source: 97ifdx
   linted: 32xdov
   text: 未接入网桥
+routeRefused:
+  source: cph4nq
+  linted: 2ng0x0
+  text: 要先有地址
 free:
   source: 6hyo5f
   linted: 2suni1

@@ -64,7 +64,7 @@ export function JunctionSigns(scene: PlugboardScene): ReactNode {
       <Text
         x={router.x}
         y={router.y + ROUTER_LABEL_DROP}
-        text={[placesText.router(), ""]}
+        text={placesText.router()}
         room={far.tray.x - trays.away.x - trays.away.width + ROUTER_OVERHANG}
         ink={INK.quiet}
       />

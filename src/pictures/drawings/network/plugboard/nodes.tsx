@@ -111,7 +111,7 @@ export function PodCidrs({
 
 /** Each node's route to the other's Pods is a signpost. Without one, packets go to the router. */
 export function Routes({ board, layout }: PlugboardScene): ReactNode {
-  const { rows, signs, router, show, trays } = layout;
+  const { rows, signs, router, show } = layout;
   if (!show.includes("routes")) return null;
   const y = rows.link;
   const isOnLink = router.y === y;
@@ -121,8 +121,8 @@ export function Routes({ board, layout }: PlugboardScene): ReactNode {
       <Text
         x={router.x}
         y={router.y + (isOnLink ? -ROUTER_LABEL.rise : ROUTER_LABEL.drop)}
-        text={[placesText.router(), ""]}
-        room={isOnLink ? ROUTER_LABEL.room : trays.away.x - trays.home.width}
+        text={placesText.router()}
+        room={ROUTER_LABEL.room}
         ink={INK.quiet}
       />
       {SIDES.map((side) => {

@@ -1,5 +1,6 @@
 // The three parts of one Pod's network: their places, and those that still lie on the shelf.
 import type { ReactNode } from "react";
+import type { Values } from "../../../../runtime/protocol/explorable.ts";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
@@ -37,10 +38,15 @@ function placeOf({ layout: { radius, rows, trays, arePartsAbove }, seat: { x, y 
   return { x: x + radius + TAG.gap + TAG.width / 2, y: y + (isUpper ? -TAG.halfPitch : TAG.halfPitch) };
 }
 
-export function PartPlaces(props: Props): ReactNode {
+export function PartPlaces({ settings, ...props }: Props & { readonly settings: Values | undefined }): ReactNode {
   const { seat, layout } = props;
   const { has, address = "" } = seat.pod;
   const texts = { address, gateway: plugboardText["part.gateway"]() };
+  const isRefused = isRouteRefused(settings);
+  const missing = {
+    address: placesText["missing.address"](),
+    gateway: isRefused ? plugboardText.routeRefused() : placesText["missing.gateway"](),
+  };
   const cable = placeOf(props, "veth");
   const isBeside = !layout.arePartsAbove;
   return (
@@ -80,12 +86,27 @@ export function PartPlaces(props: Props): ReactNode {
               stroke="currentColor"
               strokeDasharray={has[part] ? undefined : "4 4"}
             />
-            <Text {...place} text={has[part] ? texts[part] : placesText[`missing.${part}`]()} room={TAG.width} />
+            <Text
+              {...place}
+              text={has[part] ? texts[part] : missing[part]}
+              room={TAG.width}
+              ink={part === "gateway" && isRefused ? INK.bad : undefined}
+            />
           </g>
         );
       })}
     </g>
   );
+}
+
+/** Linux refuses a route whose gateway is in none of the Pod's subnets: "Nexthop has invalid gateway". */
+function isRouteRefused(settings: Values = {}): boolean {
+  return settings["gateway"] === true && settings["address"] === false;
+}
+
+/** The switches that a move sets. Linux removes a route with its address, and does not remember one that it has refused. */
+export function fitPart(part: NetworkPart, isFitted: boolean): Values {
+  return part === "address" ? { gateway: false, address: isFitted } : { [part]: isFitted };
 }
 
 /** What a part does when it is moved. */
@@ -103,8 +124,11 @@ function handleOf({ board, seat }: Props, part: NetworkPart, handles: Handles): 
   if (control !== undefined)
     return {
       label: `${control.label}: ${text}`,
-      isFitted: settings?.[part] === true,
-      onFit: (isFitted) => onSet?.(part, isFitted),
+      isFitted: settings?.[part] === true && !(part === "gateway" && isRouteRefused(settings)),
+      onFit: (isFitted) => {
+        if (isFitted === settings?.[part]) return;
+        for (const [name, value] of Object.entries(fitPart(part, isFitted))) onSet?.(name, value);
+      },
     };
   const { has, veth, address = "" } = seat.pod;
   const targets: Readonly<Record<NetworkPart, Target>> = {
