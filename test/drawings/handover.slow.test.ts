@@ -3,7 +3,8 @@ import { grade, type Lab, labOf, starterOf, type Submission } from "@workbook/la
 import { expect, test } from "vitest";
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
-import { reducedTo, stepOf } from "../../src/pictures/drawings/general/lanes/rollout-step.ts";
+import { forPresentGoal } from "../../src/pictures/drawings/contract.ts";
+import { rolloutGoal } from "../../src/pictures/drawings/general/lanes/present-goal.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { prepareLab, provideLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { drawReport } from "../labs/drawn-report.ts";
@@ -123,11 +124,12 @@ test.each([
   ["no-hook", "requests", ["losing"]],
   ["short-grace", "shutdown", ["killed"]],
   ["two-waves", "deadline", []],
-])("the finale with the answer %s draws only the step %s", (name, step, harms) => {
+])("the finale with the answer %s draws only the goal %s", (name, expected, harms) => {
   const answers = [{ id: "start", submission: starterOf(rollout) }, ...casesOf(rollout).mistakes];
   const whole = play(rollout, answers.find(({ id }) => id === name)!.submission).picture.rollout!;
-  expect(stepOf(whole)).toBe(step);
-  const pods = reducedTo(stepOf(whole)!, whole).columns.flatMap((column) => column.pods);
+  const { goal, content } = forPresentGoal(rolloutGoal, whole);
+  expect(goal).toBe(expected);
+  const pods = content.columns.flatMap((column) => column.pods);
   const drawn = pods.flatMap(({ isLosing, isKilled }) => [isLosing && "losing", isKilled && "killed"]);
   expect([...new Set(drawn)].filter(Boolean)).toEqual(harms);
 });

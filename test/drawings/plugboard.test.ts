@@ -5,7 +5,8 @@ import { placeGoals } from "../../src/pictures/drawings/network/plugboard/goal-p
 import { isGoalReached } from "../../src/pictures/drawings/network/plugboard/is-goal-reached.ts";
 import { layOut, wayBetween } from "../../src/pictures/drawings/network/plugboard/layout.ts";
 import { leaksOf, type Plugboard, targetsOf } from "../../src/pictures/drawings/network/plugboard/model.ts";
-import { forPresentStep } from "../../src/pictures/drawings/network/plugboard/present-step.ts";
+import { plugboardGoal } from "../../src/pictures/drawings/network/plugboard/present-goal.ts";
+import { forPresentGoal } from "../../src/pictures/drawings/contract.ts";
 import { statusLinesOf } from "../../src/pictures/drawings/network/plugboard/status.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { drawnAfter, sightingOf } from "../labs/drawn-after.ts";
@@ -224,11 +225,11 @@ test.each([
   ["ssh worker-1 crictl pods", ["routes", "files", "sandboxes"]],
   ["ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.7", ["files", "sandboxes"]],
 ])("after %s, the finale draws %j", (line, show) => {
-  expect(forPresentStep(openLevel("cni/after-the-crash")(line)).show).toEqual(show);
+  expect(forPresentGoal(plugboardGoal, openLevel("cni/after-the-crash")(line)).content.show).toEqual(show);
 });
 
 test("the finale's first step does not show which address is unused", () => {
-  const { pods } = forPresentStep(openLevel("cni/after-the-crash")("true"));
+  const { pods } = forPresentGoal(plugboardGoal, openLevel("cni/after-the-crash")("true")).content;
   expect(pods.filter(({ address }) => address)).toEqual([]);
 });
 

@@ -123,6 +123,26 @@ export interface DrawingProps<Content, Options = Values> {
   readonly clickOf?: ((target: Target) => string | undefined) | undefined;
 }
 
+/**
+ * A task with several goals is too much to read at once, so its drawing may show only the present goal: the first that is
+ * not reached yet. A drawing that does so has these two functions in its `present-goal.ts`.
+ */
+export interface PresentGoal<Content, Goal> {
+  /** Undefined if the whole picture is drawn. */
+  readonly find: (whole: Content) => Goal | undefined;
+  /** Leaves out what concerns only the other goals. */
+  readonly reduce: (whole: Content, goal: Goal) => Content;
+}
+
+/** The present goal, and what is drawn for it. */
+export function forPresentGoal<Content, Goal>(
+  { find, reduce }: PresentGoal<Content, Goal>,
+  whole: Content,
+): { readonly goal: Goal | undefined; readonly content: Content } {
+  const goal = find(whole);
+  return { goal, content: goal === undefined ? whole : reduce(whole, goal) };
+}
+
 /** What fills a picture's goal marks. */
 export interface Verdict {
   readonly isSolved: boolean;

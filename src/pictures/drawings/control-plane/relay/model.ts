@@ -42,14 +42,15 @@ export type Deed =
   | "routed"
   | "marked";
 
-export interface Step {
+/** What one component does with a change. */
+export interface ComponentStep {
   readonly component: Component;
   readonly deed: Deed;
   readonly outcome: "done" | "waiting" | "refused";
 }
 
 /** The change travels from `start` until its `arrival`, and the component has done its step at `end`. */
-export interface RelayVisit extends Step {
+export interface RelayVisit extends ComponentStep {
   readonly isPlayed: boolean;
   readonly start: number;
   readonly arrival: number;

@@ -2,7 +2,7 @@
 import { exec, outcomeOf, requestsSince, type TraceLine, type World } from "@workbook/engine";
 import type { RecordedRun } from "../../contract.ts";
 import type { Component } from "../switchboard/components.ts";
-import type { Deed, RelayOptions, RelayVisit, Step } from "./model.ts";
+import type { Deed, RelayOptions, RelayVisit, ComponentStep } from "./model.ts";
 
 interface Script {
   readonly follow: readonly Component[];
@@ -32,7 +32,7 @@ const ACTORS: Readonly<Record<Deed, Component>> = {
   marked: "kube-controller-manager",
 };
 
-export function stepOf(deed: Deed, outcome: Step["outcome"] = "done"): Step {
+export function stepOf(deed: Deed, outcome: ComponentStep["outcome"] = "done"): ComponentStep {
   return { component: ACTORS[deed], deed, outcome };
 }
 
@@ -48,7 +48,7 @@ export function listSteps(
   run: RecordedRun,
   lines: readonly TraceLine[],
   shown: Readonly<Record<"hasReplicaSet" | "hasTraffic", boolean>>,
-): readonly Step[] {
+): readonly ComponentStep[] {
   const { start, execution } = run;
   const { exitCode } = resultOfChange(run);
   if (!requestsSince(start, execution.world).some(({ code }) => code > 0)) return [stepOf("checked", "refused")];
@@ -89,7 +89,10 @@ function countRefusedPods(world: World): number {
     .filter(Boolean).length;
 }
 
-export function timeSteps(steps: readonly Step[], { follow, show, opening, restarted }: Script): readonly RelayVisit[] {
+export function timeSteps(
+  steps: readonly ComponentStep[],
+  { follow, show, opening, restarted }: Script,
+): readonly RelayVisit[] {
   const last = steps.findLastIndex(({ component }) => follow.includes(component));
   const held = steps.find(({ component }) => component === restarted);
   // The steps before the first that is played have happened before the figure begins.

@@ -1,6 +1,7 @@
 // Stacks of Pods on a time axis, between the fewest that must be ready and the most that may exist.
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
+import { forPresentGoal } from "../../contract.ts";
 import { Face } from "../../kit/cluster/face.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
 import { during } from "../../kit/layout/motion.ts";
@@ -8,7 +9,7 @@ import { GoalBadge, GoalLabel, GoalOutline } from "../../kit/shapes/goal.tsx";
 import { Chart, useScale } from "./chart.tsx";
 import { Confetti } from "./confetti.tsx";
 import { Bands, Breach, Killed, Legend, Member } from "./rollout-pod.tsx";
-import { reducedTo, type RolloutStep, stepOf } from "./rollout-step.ts";
+import { type RolloutGoal, rolloutGoal } from "./present-goal.ts";
 import type { RolloutPicture, RolloutColumn, LanesPicture } from "./model.ts";
 import { Label, LINE_PITCH } from "./parts.tsx";
 
@@ -36,22 +37,22 @@ type ColumnProps = Props & { readonly column: RolloutColumn };
 
 export function RolloutChart(whole: Props): ReactNode {
   const { data, now, size } = whole;
-  const step = data.isMet === true ? undefined : stepOf(whole.rollout);
-  const rollout = step === undefined ? whole.rollout : reducedTo(step, whole.rollout);
+  const { goal, content: rollout } =
+    data.isMet === true ? { goal: undefined, content: whole.rollout } : forPresentGoal(rolloutGoal, whole.rollout);
   const props = { ...whole, rollout };
   const ticks = rollout.columns.map(({ at }) => at);
   return (
     <Chart window={data.window} now={now} height={size.height} gutter={GUTTER} margin={MARGIN} ticks={ticks}>
       <Key {...props} />
       <Columns {...props} />
-      {step === undefined || step === "deadline" ? <Deadline {...props} /> : <StepGoal {...props} step={step} />}
+      {goal === undefined || goal === "deadline" ? <Deadline {...props} /> : <GoalRows {...props} goal={goal} />}
       {rollout.columns.map((column) => (
         <g key={column.at}>
           <Crowd {...props} column={column} />
           <Stack {...props} column={column} />
         </g>
       ))}
-      {step === undefined || step === "ready" || rollout.podsMax !== undefined ? <Bounds {...props} /> : null}
+      {goal === undefined || goal === "ready" || rollout.podsMax !== undefined ? <Bounds {...props} /> : null}
       <Result {...props} />
     </Chart>
   );
@@ -174,15 +175,15 @@ function Bounds({ rollout }: Props): ReactNode {
   );
 }
 
-/** The outline of the rows that a step is about: the Pods that must be ready, the faces, or the Pods that leave. */
-function StepGoal({ rollout, step }: Props & { readonly step: Exclude<RolloutStep, "deadline"> }): ReactNode {
+/** The outline of the rows that a goal is about: the Pods that must be ready, the faces, or the Pods that leave. */
+function GoalRows({ rollout, goal }: Props & { readonly goal: Exclude<RolloutGoal, "deadline"> }): ReactNode {
   const { left, right, bottom } = useScale();
   const { top, y } = useGrid(rollout);
   const { from, to, text } = {
     ready: { from: y(rollout.endpoints), to: bottom, text: timeLanesText.goalReady({ value: rollout.endpoints }) },
     requests: { from: top, to: top + CROWD.height, text: timeLanesText.goalServe() },
     shutdown: { from: top, to: y(rollout.replicas), text: timeLanesText.goalNoKill() },
-  }[step];
+  }[goal];
   return (
     <>
       <GoalOutline box={{ x: left, y: from, width: right - left, height: to - from }} isMet={false} />

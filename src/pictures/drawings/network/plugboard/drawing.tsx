@@ -3,7 +3,7 @@ import "./plugboard.css";
 import type { CSSProperties, ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
-import type { DrawingProps, Verdict } from "../../contract.ts";
+import { type DrawingProps, forPresentGoal, type Verdict } from "../../contract.ts";
 import { Svg } from "../../kit/canvas/canvas.tsx";
 import { progress } from "../../kit/layout/motion.ts";
 import { type ListedStep, stepAt, StepList, stepListHeight } from "../../kit/canvas/step-list.tsx";
@@ -17,7 +17,7 @@ import { Nodes, PodCidrs, RouteControls, Routes } from "./nodes.tsx";
 import { LooseParts, PartPlaces } from "./parts.tsx";
 import { LoggedRequest, Losses, Pings } from "./pings.tsx";
 import { NewPod, Pods } from "./pods.tsx";
-import { forPresentStep } from "./present-step.ts";
+import { plugboardGoal } from "./present-goal.ts";
 import { Repairs } from "./repairs.tsx";
 import { Shelf, ShelfControls } from "./shelf.tsx";
 import { Sleeves } from "./tunnels.tsx";
@@ -42,7 +42,10 @@ export function Drawing(props: DrawingProps<Plugboard, Pick<PlugboardOptions, "s
   // No goal fills while the pings are on their way.
   const verdict = share === 1 ? (props.verdict ?? UNSOLVED) : UNSOLVED;
   const style = verdict.isSolved && board.goal === "stuck" ? WANTED_DAMAGE : undefined;
-  const present = forPresentStep(board.show.includes("calls") ? whileCalling(board, lead) : board);
+  const { content: present } = forPresentGoal(
+    plugboardGoal,
+    board.show.includes("calls") ? whileCalling(board, lead) : board,
+  );
   const shown = verdict.isSolved ? withoutUnseenSandboxes(present) : present;
   const scene = { board: shown, layout: layOut(shown, { ...size, height: size.height - top }) };
   const clicks = { onClick, clickOf };
@@ -68,7 +71,7 @@ export function Drawing(props: DrawingProps<Plugboard, Pick<PlugboardOptions, "s
           <Sleeves {...scene} />
           <PodCidrs {...scene} />
           <Pods {...scene} isPinging={steps.length > 0 && share < 1} />
-          {newest && <PartPlaces {...scene} seat={newest} />}
+          {newest && <PartPlaces {...scene} seat={newest} settings={props.settings} />}
           <Shelf {...scene} />
           <Repairs {...scene} />
           <Calls {...scene} share={lead} />

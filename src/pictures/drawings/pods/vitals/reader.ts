@@ -1,11 +1,11 @@
 // Reads the vitals drawing: a timeline of one container during a test run, with the periods that the task's goals are
 // about. Times are in milliseconds since the run began.
-import type { PictureResult, Reader, Run } from "../../contract.ts";
+import { forPresentGoal, type PictureResult, type Reader, type Run } from "../../contract.ts";
 import { livesOf, type PodLife } from "../../reading/pod-life.ts";
 import { type SampledRun, sampleRun } from "../../reading/samples.ts";
 import type { VitalsGoal, VitalsOptions, VitalsPicture } from "./model.ts";
 import { findHungPod } from "./read-faults.ts";
-import { cutToStep, findStep } from "./read-step.ts";
+import { findPeriod, goalOfCheck } from "./present-goal.ts";
 import { readTimeline } from "./read-timeline.ts";
 
 export const vitalsReader: Reader<"vitals", VitalsPicture> = {
@@ -26,8 +26,9 @@ function vitalsOf(recorded: Run, options: VitalsOptions): PictureResult<VitalsPi
   const run = sampleRun(recorded);
   const lives = livesOf(run);
   const goals = goalsOf(options);
-  const step = options.byStep === true ? findStep(goals, recorded.failedCheck, run.length) : undefined;
-  const timeline = readTimeline(run, { lives, life: chooseReplica(run, lives, app), goals, window: step });
+  const check = options.byStep === true ? recorded.failedCheck : undefined;
+  const window = findPeriod(goals, check, run.length);
+  const timeline = readTimeline(run, { lives, life: chooseReplica(run, lives, app), goals, window });
   // A lab can hide a part of its picture until the learner has found that fact with a command.
   const isHidden = (part: "status" | "probes"): boolean => recorded.sight.coverOf(part) !== undefined;
   const whole = {
@@ -37,7 +38,7 @@ function vitalsOf(recorded: Run, options: VitalsOptions): PictureResult<VitalsPi
     isSolved: recorded.isSolved,
     hidden: { status: isHidden("status"), probes: isHidden("probes") },
   };
-  return { data: step === undefined ? whole : cutToStep(whole, step) };
+  return { data: forPresentGoal(goalOfCheck(check), whole).content };
 }
 
 /** Chooses the Pod to draw: the replica of `app` that the test made hang, or else the first one. */

@@ -3,7 +3,7 @@ import { gridOf } from "../../sketch/grid.ts";
 import type { Bar, Diagram, Link, Note, Row, Span, Unplaced } from "../../sketch/model.ts";
 import { lookOf } from "../../sketch/pods.ts";
 import { faultIn, linkOf, MISSING, say, secondsIn } from "../../sketch/reading.ts";
-import type { Commit, DeliveredShop, Flux, FluxObject, Step } from "./flux.ts";
+import type { Commit, DeliveredShop, Flux, FluxObject, Reconciliation } from "./flux.ts";
 
 const WIDTHS = { git: 0.7, source: 1, kustomizations: 1.4, shops: 1 };
 const GIT_ROW: Row = { title: "Git", glyph: "file", color: "gray", weight: 0.7, isMinor: true };
@@ -47,7 +47,7 @@ function linkBy(object: FluxObject | undefined, from: string, to: string): Link 
 
 /** A commit that is not fetched cannot be applied, so only the first late step is a fault. */
 export function fluxRows(day: Span, { pushedAt, fetch, applies }: Commit): readonly Row[] {
-  const lateness = ({ doneAt = day.to }: Step, key: "notFetched" | "notAppliedAfter"): readonly Note[] => {
+  const lateness = ({ doneAt = day.to }: Reconciliation, key: "notFetched" | "notAppliedAfter"): readonly Note[] => {
     if (pushedAt === undefined || doneAt - pushedAt <= DELIVERY_MILLIS) return [];
     return [faultIn({ from: pushedAt, to: doneAt }, say(key, { seconds: secondsIn(DELIVERY_MILLIS) }))];
   };
@@ -59,7 +59,7 @@ export function fluxRows(day: Span, { pushedAt, fetch, applies }: Commit): reado
   ];
 }
 
-function stepRow(day: Span, { name, interval, doneAt }: Step, notes: readonly Note[]): Row {
+function stepRow(day: Span, { name, interval, doneAt }: Reconciliation, notes: readonly Note[]): Row {
   const bars = commitBars(day, doneAt);
   return { title: name, subtitle: say("every", { interval }), glyph: "loop", isMinor: true, bars, notes };
 }

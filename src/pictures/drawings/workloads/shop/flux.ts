@@ -28,11 +28,12 @@ export interface DeliveredShop {
 export interface Commit {
   /** Undefined on a day without a commit. */
   readonly pushedAt: number | undefined;
-  readonly fetch: Step;
-  readonly applies: readonly Step[];
+  readonly fetch: Reconciliation;
+  readonly applies: readonly Reconciliation[];
 }
 
-export interface Step {
+/** One of Flux's objects fetches or applies the commit. */
+export interface Reconciliation {
   readonly name: string;
   readonly interval: string;
   readonly doneAt: number | undefined;
@@ -60,7 +61,7 @@ export function readCommit(run: PictureRun): Commit {
     const initial = read(answeredWorld(run));
     return worlds.find((world) => read(world) !== initial)?.simulation.now;
   };
-  const stepOf = (name: string, objectIn: typeof sourceIn, revisionField: string): Step => ({
+  const stepOf = (name: string, objectIn: typeof sourceIn, revisionField: string): Reconciliation => ({
     name,
     interval: textAt(objectIn(run.world), "spec.interval"),
     doneAt: firstChangeOf((world) => textAt(objectIn(world), revisionField)),

@@ -1,17 +1,27 @@
-// A run with many goals is too much to read at once. This cuts its picture down to the step that the learner is at: one
-// goal, the time that leads up to it, and the probes that matter then.
+// Cuts a run with many goals down to the one that has failed, the time that leads up to it, and the probes that matter then.
+import type { PresentGoal } from "../../contract.ts";
 import type { Span } from "../../sketch/model.ts";
 import type { VitalsGoal, VitalsPicture } from "./model.ts";
 
-/** The step is drawn with this much of what comes before and after it. */
+/** The period is drawn with this much of what comes before and after it. */
 const MARGIN_MILLIS = 3500;
 
-export interface Step extends Span {
+/** A goal, and the time that is drawn for it. */
+interface GoalPeriod extends Span {
   readonly goal: VitalsGoal;
 }
 
-/** A step begins where the goal before it ends. Undefined if no goal has this check. */
-export function findStep(goals: readonly VitalsGoal[], check: string | undefined, length: number): Step | undefined {
+/** The present goal is that of the failed check. */
+export function goalOfCheck(check: string | undefined): PresentGoal<VitalsPicture, GoalPeriod> {
+  return { find: ({ goals, length }) => findPeriod(goals, check, length), reduce };
+}
+
+/** A period begins where the goal before it ends. Undefined if no goal has this check. */
+export function findPeriod(
+  goals: readonly VitalsGoal[],
+  check: string | undefined,
+  length: number,
+): GoalPeriod | undefined {
   const index = check === undefined ? -1 : goals.findIndex((goal) => goal.check === check);
   const goal = goals[index];
   if (goal === undefined) return undefined;
@@ -19,8 +29,7 @@ export function findStep(goals: readonly VitalsGoal[], check: string | undefined
   return { goal, from: Math.max(0, from - MARGIN_MILLIS), to: Math.min(length, goal.to + MARGIN_MILLIS) };
 }
 
-export function cutToStep(whole: VitalsPicture, step: Step): VitalsPicture {
-  const { from, to, goal } = step;
+function reduce(whole: VitalsPicture, { from, to, goal }: GoalPeriod): VitalsPicture {
   const isInside = (at: number): boolean => from <= at && at <= to;
   const cut = <Item extends Span>(spans: readonly Item[]): readonly Item[] =>
     spans
