@@ -61,3 +61,11 @@ test("only a crowded picture goes without transitions", () => {
   expect(drawn(web)).not.toContain("data-crowded");
   expect(drawn(run(web, "kubectl scale deploy web --replicas=101"))).toContain("data-crowded");
 });
+
+test("the picture that a phone is served names every component in full", () => {
+  const served = renderToStaticMarkup(<Cluster data={viewFacts.cluster(web)} options={{ control: "shown" }} />);
+  const [narrow = ""] = served.split("</svg>");
+  expect(["kubectl", "etcd", "controllers", "scheduler"].filter((name) => !narrow.includes(`>${name}</text>`))).toEqual(
+    [],
+  );
+});

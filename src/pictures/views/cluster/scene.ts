@@ -122,7 +122,7 @@ export function layoutOf(scene: ClusterScene, size: Size, showsControl: boolean)
   const components = scene.components
     .filter(({ key }) => key !== API_SERVER_KEY)
     .map(itemOf)
-    .map(({ key, width }) => ({ key, width: size.width < 420 ? width - 28 : width }));
+    .map(({ key, width }) => ({ key, width: size.width < 420 ? width - 31 : width }));
   return layOut(
     {
       clients: scene.clients.map(itemOf),
