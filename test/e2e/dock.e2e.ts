@@ -32,6 +32,18 @@ test.describe("on a phone", () => {
     await page.getByRole("button", { name: "Show the cluster" }).click();
     await expect(screenOf(dock)).toContainText("pod/hello created");
   });
+
+  test("the closed sheet is a bar below the text, and covers no part of a line", async ({ page }) => {
+    await page.goto(chapter);
+    const opener = page.getByRole("button", { name: "Show the cluster" });
+    await opener.click();
+    await page.getByRole("button", { name: "Hide the cluster" }).first().click();
+    await page.evaluate(() => scrollTo({ top: document.body.scrollHeight, behavior: "instant" }));
+    const bar = (await opener.boundingBox())!;
+    expect([bar.x, bar.width, bar.y + bar.height]).toEqual([0, 390, 844]);
+    const footer = (await page.locator(".footer").boundingBox())!;
+    expect(footer.y + footer.height).toBeLessThanOrEqual(bar.y + 1);
+  });
 });
 
 test("a chapter has its figure in the text, and the last of its commands opens the shop", async ({ page }) => {
