@@ -5,7 +5,7 @@ import { DOORS } from "../features/book/practice/doors.ts";
 import "../features/book/practice/doors.lazy.css";
 import { useDueCount } from "../features/progress/use-summary.ts";
 import { activitiesText } from "../text/activities.ts";
-import { TilePicture } from "../ui/tile-picture.tsx";
+import { Emblem } from "../ui/emblem.tsx";
 
 /** Three doors, each with the other activities of its kind below it. */
 export default function PracticePage(): ReactNode {
@@ -15,10 +15,10 @@ export default function PracticePage(): ReactNode {
       <main className="plain-page activities" data-styles="overview-css" data-pagefind-ignore="">
         <h1>{activitiesText.title()}</h1>
         <div className="doors">
-          {DOORS.map(({ id, path, picture, others }) => (
+          {DOORS.map(({ id, path, others }) => (
             <section key={id} data-door={id}>
               <Link to={path}>
-                <TilePicture id={picture} />
+                <Emblem name={id} />
                 <h2>{activitiesText[`door.${id}`]()}</h2> <p>{activitiesText[`purpose.${id}`]()}</p>{" "}
                 <b>{activitiesText[`enter.${id}`]()}</b>
               </Link>

@@ -1,6 +1,4 @@
 // The subjects and the contents of the source notes lead to things that exist.
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { labs, wordsFrom } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { translationOf } from "../../src/lab-files/translation.ts";
@@ -44,10 +42,4 @@ test("every heading has an exercise that is offered", () => {
 
 test("every series is a subject", () => {
   expect(new Set(SUBJECTS)).toEqual(new Set(labs.flatMap(({ level }) => level?.series ?? [])));
-});
-
-test("every subject has its pictures (npm run previews makes them)", () => {
-  const names = SUBJECTS.flatMap((id) => [`series-${id}`, `series-${id}-loop`]);
-  const files = names.flatMap((name) => [`${name}-light.webp`, `${name}-dark.webp`]);
-  expect(files.filter((file) => !existsSync(join(top, "static/img/previews", file)))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { holds } from "@workbook/labs";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
@@ -20,12 +20,6 @@ const manual = readFileSync(join(top, "docs/contributing/explorables.md"), "utf8
 const EXAMPLE = /```explorable\n([^`]*)```/.exec(manual)![1]!.replace(/^ {3}/gm, "");
 
 describe.each([...specs])("%s", (id, spec) => {
-  if (!spec.inline)
-    test("has its preview images (npm run previews makes them)", () => {
-      const names = [`${id}-light.webp`, `${id}-dark.webp`];
-      expect(names.filter((name) => !existsSync(join(top, "static/img/previews", name)))).toEqual([]);
-    });
-
   test("keeps one clock at each extreme, has at least two results, and its cards have no phrase that a translation would miss", () => {
     const changes = Object.entries(spec.controls ?? {}).flatMap(([name, control]) =>
       [rangeOf(control)[0], rangeOf(control).at(-1)]

@@ -2,6 +2,8 @@
 import { labOf } from "@workbook/labs";
 import type { Page } from "@playwright/test";
 import { readLevels } from "../../src/lab-files/level-files.ts";
+import { readPages } from "../../src/tools/site-data/book.ts";
+import { top } from "../structure/tree.ts";
 import { SUBJECTS } from "../../src/ui/contents/subjects.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { expect, test, waitForLab } from "./support/page.ts";
@@ -41,13 +43,27 @@ test("a subject's card opens its chapter, and offers the quiz after the last lev
   await expect(page.locator(".pagination-nav__link--next").last()).toContainText("The life of a packet");
 });
 
-test("the subjects move, except with reduced motion", async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: "no-preference" });
-  await page.goto("/");
-  await page.locator(".subjects").scrollIntoViewIfNeeded();
-  await expect(page.locator(".gallery-loop[data-loaded]")).toHaveCount(SUBJECTS.length);
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await expect(page.locator(".gallery-loop")).toHaveCount(0);
+for (const [path, count] of [
+  ["/", SUBJECTS.length],
+  ["/zh-Hans/progress/", SUBJECTS.length],
+  ["/practice/", 3],
+] as const)
+  test(`each emblem of ${path} fills its frame`, async ({ page }) => {
+    await page.goto(path);
+    const widths = (): Promise<number[]> =>
+      page.locator("main .emblem use").evaluateAll((all: SVGUseElement[]) => all.map((one) => one.getBBox().width));
+    await expect.poll(async () => (await widths()).filter((width) => width > 60).length).toBe(count);
+  });
+
+test("a chapter is served with the picture of each level", async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  for (const { path, id } of readPages(top).filter(({ id }) => SUBJECTS.some((subject) => subject === id))) {
+    await page.goto(new URL(path, baseURL).href);
+    const boxes = page.locator(".level-box");
+    expect(await boxes.count(), id).toBeGreaterThan(0);
+    await expect(boxes.filter({ hasNot: page.locator(".lab-picture svg text") }), id).toHaveCount(0);
+  }
+  await page.close();
 });
 
 test("a heading of the notes is two clicks from the home page", async ({ page }) => {

@@ -89,6 +89,15 @@ test.describe("with reduced motion", () => {
   });
 });
 
+test("each tile of the gallery draws its figure, in the page's language", async ({ page }) => {
+  await page.goto("/zh-Hans/explore/");
+  for (const tile of await page.locator(".gallery-picture").all()) {
+    await tile.evaluate((element) => element.scrollIntoView({ behavior: "instant" }));
+    await expect(tile.locator(".miniature svg text").first()).toBeAttached();
+  }
+  await expect(page.locator('a[href$="/connect-a-pod/"] .gallery-picture')).toContainText("默认路由");
+});
+
 test("the home page and each subject name a link preview of their own", async ({ request }) => {
   const subjects = readPages(top).filter(({ id }) => SUBJECTS.some((subject) => subject === id));
   const images = new Set<string>();

@@ -53,7 +53,7 @@ test("a drag edits the file, wins when it ends, and Enter opens the next level",
   await expect(bench.locator('.level-list [data-done="true"]')).toHaveCount(1);
   expect(await bench.locator(".level-stage").boundingBox()).toEqual(stage);
   await expect(bench.locator('.level-marks [data-done="true"]')).toHaveCount(1);
-  await expect(bench.locator(".level-preview svg").first()).toBeVisible();
+  await expect(bench.locator(".level-next .emblem").first()).toBeVisible();
   await expect(bench.locator(".level-next")).toBeFocused();
   await page.keyboard.press("Enter");
   const next = await waitForLab(page, second!.id);

@@ -125,8 +125,8 @@ change-a-lab-that-is-assigned:
 
     如果学员在页面中做实验，修改检查项时还要提高 `lab.yaml` 中的 `version`。页面按这个版本号保存每个结果，不提高的话，旧的结果会显示为当前的结果。
 add-a-lab-to-the-book:
-  source: 9fv4b1
-  linted: g8qx32
+  source: hj3wwn
+  linted: niylwe
   text: |-
     ## 向本书添加实验
 
@@ -155,7 +155,7 @@ add-a-lab-to-the-book:
     - 至少有三个正确用例和六个错误用例。动手实验还需要盲测答案，但 `verify` 不检查这一项。
     - 带有可编辑文件的实验，要么有针对对象 `field` 的条件，以便[在真实集群上评分](lab-reference.md#grading-on-a-real-cluster)，要么在 `simulatedOnly` 中说明不能这样做的原因。真实集群不会执行 `setUp`，所以依赖它的实验应填 `whole-cluster`。
 
-    关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。它的任务最多 30 个单词，并且要有 `section`；除最后一关外，还要有标出的位置、拖动或点击。闯关系列使用所在章的 ID，包含五到八关，章节在讲完每一关所需的内容之后，用 `<Level id="CHAPTER/NAME" />` 给出这一关。为了让首页显示它，要把它加入 `src/ui/contents/subjects.ts`，按 `npm run types` 的报错补全其他位置，再构建站点并运行 `npm run previews`。
+    关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。它的任务最多 30 个单词，并且要有 `section`；除最后一关外，还要有标出的位置、拖动或点击。闯关系列使用所在章的 ID，包含五到八关，章节在讲完每一关所需的内容之后，用 `<Level id="CHAPTER/NAME" />` 给出这一关。为了让首页显示它，要把它加入 `src/ui/contents/subjects.ts`，按 `npm run types` 的报错补全其他位置，在 `static/img/emblems.svg` 中画出它的图标，再运行 `npm run previews`。
 
     要撤下一个实验，先删除它，再把它的 ID 连同讲授相同内容的实验写入 `labs/catalog/retired.json`；没有这样的实验，就写讲授该内容的页面。为了让学员仍能查看自己的作答，还要把它的标题加入 `src/features/progress/text/en/retired-titles.json`，把它的问题加入 `src/features/progress/earlier/retired-questions.json`。
 change-a-lab-in-the-book:

@@ -1,11 +1,3 @@
-stopPreviews:
-  source: lh21ab
-  linted: keqw6j
-  text: 停止动画
-animatePreviews:
-  source: elh4jr
-  linted: 58gpbw
-  text: 播放动画
 title:
   source: uyanq6
   linted: 6dennv

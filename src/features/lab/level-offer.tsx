@@ -1,18 +1,22 @@
 import useBrokenLinks from "@docusaurus/useBrokenLinks";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { lazy, type ReactNode, useEffect, useRef } from "react";
 import { anchorOf, type LabCard } from "../../runtime/protocol/card.ts";
 import { labText } from "../../text/lab.ts";
 import { seriesText } from "../../text/series.ts";
 import type { OfferedLevel } from "../../ui/contents/book.ts";
-import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
+import { Island } from "../../ui/loading/island.tsx";
 import { useLabCard } from "../../ui/loading/use-card.ts";
 import { whenNear } from "../../ui/loading/when-near.ts";
 import { Prose } from "../../ui/prose.tsx";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
+import { Emblem } from "../../ui/emblem.tsx";
+import { emblemOf } from "../../ui/emblem-names.ts";
 import { DoneLabel } from "../../ui/done-mark.tsx";
 import { loadFirstFrame, warmLab } from "./launcher.tsx";
 import { LevelButton } from "./level-button.tsx";
 import { usePlaceInText } from "./state/use-place-in-text.ts";
+
+const LevelStill = lazy(async () => ({ default: (await import("./level-still.tsx")).LevelStill }));
 
 interface Props {
   readonly level: OfferedLevel;
@@ -29,12 +33,8 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
   const frame = useRef<HTMLElement>(null);
   // Closing the level returns the reader to this box.
   usePlaceInText(frame, useOpenLab(id).isShown);
-  const [picture, setPicture] = useState<ReactNode>();
-  useEffect(() => {
-    // If this fails, the level's number stands in for its picture. Starting the level tries again and reports the error.
-    const showPicture = (): void => void loadPicture(card).then(setPicture, () => undefined);
-    return whenNear(frame.current, showPicture);
-  }, [card]);
+  // If this fails, Play tries again and reports the error.
+  useEffect(() => whenNear(frame.current, () => void preload(card).catch(() => undefined)), [card]);
   return (
     <section
       ref={frame}
@@ -53,8 +53,10 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
       <div className="lab-task">
         <Prose text={card.words.task} />
       </div>
-      <div className="level-box-picture" aria-hidden="true" inert>
-        <LoadBoundary>{picture ?? <b>{number}</b>}</LoadBoundary>
+      <div className="level-box-picture" aria-hidden="true" inert data-pagefind-ignore="">
+        <Island name={`still-${id}`} hydrates="never" waiting={<Emblem name={emblemOf(id)} />}>
+          <LevelStill id={id} />
+        </Island>
       </div>
       <LevelButton level={id} className="button-main lab-open series-play" aria-describedby={headingId}>
         {isSolved ? seriesText.playAgain() : seriesText.play()}
@@ -64,12 +66,11 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
   );
 }
 
-/** The picture of the untouched level. The screen that the level opens with loads too, so that Play is instant. */
-async function loadPicture(card: LabCard): Promise<ReactNode> {
-  const [first, { LabPicture }] = await Promise.all([
+/** Loads the screen and the drawing that the level opens with, so that Play is instant. */
+async function preload(card: LabCard): Promise<void> {
+  const [first, { loadDrawing }] = await Promise.all([
     loadFirstFrame(card),
     import("../../pictures/drawings/picture.tsx"),
   ]);
-  const drawing = first.card.firstPicture;
-  return drawing === undefined ? null : <LabPicture drawing={drawing} />;
+  if (first.card.firstPicture !== undefined) await loadDrawing(first.card.firstPicture);
 }

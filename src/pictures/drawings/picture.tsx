@@ -16,6 +16,8 @@ interface Props {
   readonly verdict?: Verdict | undefined;
   /** Makes each "?" a button, which passes a command that would uncover it. */
   readonly onLook?: ((command: string) => void) | undefined;
+  /** The size that it is drawn for until it has measured its box, as on the server. Without one, it stays empty until then. */
+  readonly unmeasured?: Size;
 }
 
 const SIZE_MAX = { width: 720, height: 440 };
@@ -27,8 +29,8 @@ export async function loadDrawing({ options }: LabDrawing): Promise<void> {
 }
 
 /** Draws a picture without the engine. It fills its parent, which must have a height. */
-export function LabPicture({ drawing, share = 1, handles, verdict, onLook }: Props): ReactNode {
-  const [element, size] = useSize();
+export function LabPicture({ drawing, share = 1, handles, verdict, onLook, unmeasured }: Props): ReactNode {
+  const [element, size = unmeasured] = useSize();
   const [layer, setLayer] = useState<HTMLElement | null>(null);
   const { options, snapshot } = drawing;
   const [data] = snapshot.pictures;

@@ -1,104 +1,70 @@
-// A link preview is the image that other sites show beside a link.
-import type { Browser } from "@playwright/test";
+// A link preview is the image that other sites show beside a link. They take no SVG, so a browser photographs it from a small page.
+// The page's title is not in the image, because those sites print it themselves, in the page's language.
+import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { ROOT } from "../../lab-files/chapters.ts";
 import { SUBJECTS } from "../../ui/contents/subjects.ts";
-import { readPages } from "../site-data/book.ts";
-import { addPreviewTags, HOME, previewPath } from "./preview-tags.ts";
+import type { EmblemName } from "../../ui/emblem-names.ts";
+import { HOME } from "./preview-tags.ts";
 
-const ROOT = join(import.meta.dirname, "../../..");
-/** By this time, the cluster of the home page has scaled up. */
-const HOME_MILLIS = 8400;
+export const PREVIEW_SIZE = { width: 1200, height: 630 };
 
-interface ServedSite {
-  readonly directory: string;
-  readonly url: string;
+/** For each committed image, the hash of the page that it was photographed from. */
+export const PREVIEW_SOURCES: string = join(import.meta.dirname, "preview-sources.json");
+
+interface StoredPreview {
+  readonly id: string;
+  readonly html: string;
+  readonly source: string;
 }
 
-interface Preview {
-  /** The built page, which has the heading. */
-  readonly page: string;
-  readonly image: string;
-  readonly file: string;
-}
-
-/** Writes the images of the home page and the nine subjects to `static`, from where every build takes them. */
-export async function storeLinkPreviews(browser: Browser, { directory, url }: ServedSite): Promise<void> {
-  const fileOf = (id: string): string => join(ROOT, "static", previewPath(id));
-  const subjects = readPages(ROOT).filter(({ id }) => SUBJECTS.some((subject) => subject === id));
-  await writePreviews(browser, [
-    { page: directory, image: await captureHome(browser, url), file: fileOf(HOME) },
-    ...subjects.map(({ id, path }) => ({
-      page: join(directory, path),
-      image: stillOf(`series-${id}`),
-      file: fileOf(`series-${id}`),
-    })),
-  ]);
-}
-
-/** Adds an image for each explorable to a built site. The pages change only once all images exist. */
-export async function addLinkPreviews(browser: Browser, directory: string, ids: readonly string[]): Promise<void> {
-  await writePreviews(
-    browser,
-    ids.map((id) => ({
-      page: join(directory, "explore", id),
-      image: stillOf(id),
-      file: join(directory, previewPath(id)),
-    })),
-  );
-  addPreviewTags(directory);
-}
-
-async function writePreviews(browser: Browser, previews: readonly Preview[]): Promise<void> {
-  const card = await browser.newPage({ viewport: { width: 1200, height: 630 } });
-  await card.setContent(template());
-  for (const { page, image, file } of previews) {
-    await card.evaluate(fillTemplate, { html: readFileSync(join(page, "index.html"), "utf8"), image });
-    await card.screenshot({ path: file, quality: 82 });
-  }
-  await card.close();
-}
-
-function stillOf(id: string): string {
-  return dataUrl(`static/img/previews/${id}-light.webp`, "image/webp");
-}
-
-async function captureHome(browser: Browser, url: string): Promise<string> {
-  const page = await browser.newPage({
-    viewport: { width: 1180, height: 1000 },
-    serviceWorkers: "block",
-    bypassCSP: true,
+/** The images that are committed, because the build has no browser. Each shows an emblem. */
+export function listStoredPreviews(): readonly StoredPreview[] {
+  const emblems = [[HOME, "cluster"] as const, ...SUBJECTS.map((subject) => [`series-${subject}`, subject] as const)];
+  return emblems.map(([id, emblem]) => {
+    const html = previewPageOf(standaloneEmblem(emblem), "image/svg+xml");
+    return { id, html, source: hash("sha256", html).slice(0, 12) };
   });
-  await page.goto(url);
-  await page.waitForFunction(
-    (millis) => Number(document.querySelector<HTMLElement>(".demo")?.dataset["now"]) > millis,
-    HOME_MILLIS,
-  );
-  const image = await page.locator(".demo-body").screenshot({ style: ".map-tool { display: none !important }" });
-  await page.close();
-  return `data:image/png;base64,${image.toString("base64")}`;
 }
 
-function template(): string {
-  return `<style>
-    @font-face { font-family: Book; src: url(${dataUrl("src/css/fonts/newsreader-latin-500.woff2", "font/woff2")}) }
-    body { display: grid; grid-template: 1fr auto / 370px 690px; gap: 0 36px; height: 530px; margin: 50px 52px; background: #fbfaf7; color: #1e2430; font: 32px Book }
-    h1 { align-self: center; margin: 0; font: 56px / 1.08 Book }
-    p { display: flex; gap: 12px; align-items: center; margin: 0 }
-    body > img { grid-area: 1 / 2 / 3; box-sizing: border-box; width: 690px; height: 530px; padding: 24px; border: 1px solid #e4e0d6; border-radius: 18px; background: #fff; object-fit: contain }
-  </style><h1></h1><p><img src="${dataUrl("static/img/mark.svg", "image/svg+xml")}" width="44">kube-workbook</p><img>`;
+/** Shows an image beside the book's name. */
+export function previewPageOf(image: Buffer | string, type: string): string {
+  const font = dataUrl(readFileSync(join(ROOT, "src/css/fonts/newsreader-latin-500.woff2")), "font/woff2");
+  const style = [
+    `@font-face { font-family: Book; src: url(${font}) }`,
+    "body { display: grid; grid-template: 530px / 1fr 742px; gap: 36px; margin: 50px; background: var(--paper); color: var(--ink); font: 46px Book }",
+    "p { display: grid; gap: 16px; place-content: center; justify-items: center; margin: 0 }",
+    "body > img { box-sizing: border-box; width: 100%; height: 100%; padding: 24px; border: 1px solid var(--line); border-radius: 18px; background: var(--surface); object-fit: contain }",
+  ];
+  const mark = dataUrl(readText("static/img/mark.svg"), "image/svg+xml");
+  return `<style>${inLightColors(style.join(" "))}</style><p><img src="${mark}" width="96">kube-workbook</p><img src="${dataUrl(image, type)}">`;
 }
 
-/** Runs in the browser, and shows a page's heading beside an image. */
-async function fillTemplate({ html, image }: Record<"html" | "image", string>): Promise<void> {
-  const heading = new DOMParser().parseFromString(html, "text/html").querySelector("h1");
-  if (heading === null) throw new Error("A page with a link preview needs a heading.");
-  heading.querySelector("[data-source-notes]")?.remove();
-  document.querySelector("h1")?.replaceWith(heading);
-  document.querySelector("body > img")?.setAttribute("src", image);
-  await Promise.all([document.fonts.ready, ...Array.from(document.images, (one) => one.decode())]);
+/** An SVG file with only this emblem, so that a change to another one leaves its image valid. */
+export function standaloneEmblem(name: EmblemName): string {
+  const sprite = readText("static/img/emblems.svg");
+  const [shared = ""] = /<defs>.*<\/defs>/s.exec(sprite) ?? [];
+  const [, shapes] = new RegExp(`<symbol id="${name}" viewBox="0 0 140 100">(.*?)</symbol>`, "s").exec(sprite) ?? [];
+  if (shapes === undefined) throw new Error(`static/img/emblems.svg has no symbol "${name}" of 140 × 100.`);
+  return inLightColors(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 140 100">${shared}${shapes}</svg>`);
 }
 
-function dataUrl(path: string, type: string): string {
-  return `data:${type};base64,${readFileSync(join(ROOT, path), "base64")}`;
+/** The light scheme comes first in the theme. */
+function inLightColors(text: string): string {
+  const theme = readText("src/css/theme.css");
+  return text.replaceAll(/var\((--[\w-]+)\)/g, (_, name: string) => {
+    const [, color] = new RegExp(`${name}: (#\\w+);`).exec(theme) ?? [];
+    if (color === undefined) throw new Error(`src/css/theme.css has no color ${name}.`);
+    return color;
+  });
+}
+
+/** Indentation and line ends do not change an image. */
+function readText(path: string): string {
+  return readFileSync(join(ROOT, path), "utf8").replaceAll(/\s+/g, " ");
+}
+
+function dataUrl(content: Buffer | string, type: string): string {
+  return `data:${type};base64,${Buffer.from(content).toString("base64")}`;
 }

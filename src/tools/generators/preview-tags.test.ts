@@ -9,8 +9,8 @@ test("each page names one existing image below the public address, and a second 
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const pages = {
     "index.html": "<link rel=canonical href=https://example.org/book/ />",
-    "jobs/index.html": '<figure data-explorable="inline"></figure><figure data-explorable="runs">',
-    "zh-Hans/jobs/index.html": "<figure data-explorable=runs>",
+    "jobs/index.html": '<html lang="en"><figure data-explorable="inline"></figure><figure data-explorable="runs">',
+    "zh-Hans/jobs/index.html": "<html dir=ltr lang=zh-Hans><figure data-explorable=runs>",
     "pods/index.html": "<figure data-explorable=inline>",
     "etcd/index.html": '<html class="docs-doc-page docs-doc-id-book/etcd"><figure data-explorable=runs>',
   };
@@ -19,11 +19,13 @@ test("each page names one existing image below the public address, and a second 
     writeFileSync(join(directory, path), `<title>Page</title>${text}`);
   }
   addPreviewTags(directory);
-  writeFileSync(join(directory, "img/previews/runs.jpg"), "");
+  for (const id of ["runs.en", "runs.zh-Hans"]) writeFileSync(join(directory, `img/previews/${id}.jpg`), "");
   addPreviewTags(directory);
   const imagesOf = (path: string) =>
     readFileSync(join(directory, path), "utf8").match(/(?<=og:image" content=")[^"]+/g);
   expect(Object.keys(pages).map(imagesOf)).toEqual(
-    ["home", "runs", "runs", "home", "series-etcd"].map((id) => [`https://example.org/book/img/previews/${id}.jpg`]),
+    ["home", "runs.en", "runs.zh-Hans", "home", "series-etcd"].map((id) => [
+      `https://example.org/book/img/previews/${id}.jpg`,
+    ]),
   );
 });

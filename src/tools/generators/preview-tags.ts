@@ -13,11 +13,16 @@ export function addPreviewTags(directory: string): void {
   for (const page of pages) {
     const html = readFileSync(join(directory, page), "utf8").replace(TAG, "");
     const explorables = html.match(/(?<=<figure data-explorable="?)[\w-]+/g) ?? [];
-    const candidates = [`series-${chapterIn(html)}`, ...explorables];
+    const candidates = [`series-${chapterIn(html)}`, ...explorables.map((one) => figurePreviewOf(one, html))];
     const id = candidates.find((one) => existsSync(join(directory, previewPath(one)))) ?? HOME;
     const tag = `<meta property="og:image" content="${new URL(previewPath(id), site).href}">`;
     writeFileSync(join(directory, page), html.replace("</title>", `</title>${tag}`));
   }
+}
+
+/** A figure has words, so its image is named after the language of the page that shows it. */
+export function figurePreviewOf(explorable: string, html: string): string {
+  return `${explorable}.${/<html [^>]*?\blang="?([\w-]+)/.exec(html)?.[1] ?? ""}`;
 }
 
 function chapterIn(html: string): string {

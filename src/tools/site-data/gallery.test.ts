@@ -1,7 +1,5 @@
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeTiles, readSelection } from "./gallery.ts";
+import { makeTiles } from "./gallery.ts";
 
 const featured = ["f", "e", "d", "c", "b", "a"];
 const entries = [...featured.toSorted(), "appendix", "listed", "hidden"].map((id) => ({
@@ -26,10 +24,4 @@ test.each([
   [{ featured: ["a"], unlisted: [] }, "expected 6 featured figures, but found 1"],
 ])("%j is refused", (selection, message) => {
   expect(() => makeTiles(selection, entries, parts)).toThrow(`docs/gallery.json: ${message}`);
-});
-
-test("each featured figure has its loops (npm run previews makes them)", () => {
-  const root = join(import.meta.dirname, "../../..");
-  const names = readSelection(root).featured.flatMap((id) => [`${id}-loop-light.webp`, `${id}-loop-dark.webp`]);
-  expect(names.filter((name) => !existsSync(join(root, "static/img/previews", name)))).toEqual([]);
 });

@@ -34,7 +34,11 @@ export function problemsIn(figures: readonly Element[]): readonly string[] {
   };
   const textsOf = (figure: Element) =>
     [figure, ...figure.querySelectorAll("*")].flatMap((element) => {
-      if (!element.checkVisibility({ opacityProperty: true }) || element.closest(".visually-hidden, select")) return [];
+      if (
+        !element.checkVisibility({ opacityProperty: true }) ||
+        element.closest(".visually-hidden, select, .miniature")
+      )
+        return [];
       const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
       const size = parseFloat(getComputedStyle(element).fontSize) * scale;
       return [...element.childNodes].flatMap((node) => {

@@ -106,8 +106,6 @@ export function measurePicture(bench: Element): number | undefined {
 
 /** Runs in the page. The median height of the drawing's labels. Undefined if the lab shows a general view instead. */
 export function measureLabels(bench: Element): number | undefined {
-  const heights = [...bench.querySelectorAll(".lab-picture text:not(.level-preview *)")].map(
-    (label) => label.getBoundingClientRect().height,
-  );
+  const heights = [...bench.querySelectorAll(".lab-picture text")].map((label) => label.getBoundingClientRect().height);
   return heights.toSorted((one, other) => one - other)[Math.floor(heights.length / 2)];
 }

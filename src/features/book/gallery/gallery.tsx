@@ -1,9 +1,8 @@
 import Link from "@docusaurus/Link";
 import generated from "@generated/workbook/default/tiles.json";
 import type { ReactNode } from "react";
-import { TilePicture } from "../../../ui/tile-picture.tsx";
+import { TilePicture } from "./tile-picture.tsx";
 import type { Tile, Tiles } from "./tiles.ts";
-import { usePreviewMotion } from "./use-preview-motion.tsx";
 import "./gallery.css";
 
 export const gallery = generated as Tiles;
@@ -11,16 +10,13 @@ export const gallery = generated as Tiles;
 interface ListProps {
   readonly tiles: readonly Tile[];
   readonly Heading: "h2" | "h3";
-  readonly isMoving?: boolean;
 }
 
-/** The best figures, as large tiles that move. */
+/** The best figures, as large tiles. */
 export function Featured({ Heading }: Pick<ListProps, "Heading">): ReactNode {
-  const { isMoving, pauseButton } = usePreviewMotion();
   return (
     <div className="gallery-featured">
-      <TileList tiles={gallery.featured} Heading={Heading} isMoving={isMoving} />
-      {pauseButton}
+      <TileList tiles={gallery.featured} Heading={Heading} />
     </div>
   );
 }
@@ -37,13 +33,13 @@ export function Gallery({ after, count, Heading }: GalleryProps): ReactNode {
   return <TileList tiles={[...all, ...all].slice(first, first + count)} Heading={Heading} />;
 }
 
-export function TileList({ tiles, Heading, isMoving = false }: ListProps): ReactNode {
+export function TileList({ tiles, Heading }: ListProps): ReactNode {
   return (
     <ul className="gallery">
       {tiles.map(({ id, title, chapter }) => (
         <li key={id}>
           <Link to={`/explore/${id}/`}>
-            <TilePicture id={id} isMoving={isMoving} />
+            <TilePicture id={id} />
             <Heading>{title}</Heading>
             <span>{chapter}</span>
           </Link>

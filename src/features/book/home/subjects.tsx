@@ -11,33 +11,25 @@ import { shortTitle } from "../../../ui/contents/short-title.ts";
 import type { Subject } from "../../../ui/contents/subjects.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { DoneLabel, DoneMark } from "../../../ui/done-mark.tsx";
-import { TilePicture } from "../../../ui/tile-picture.tsx";
+import { Emblem } from "../../../ui/emblem.tsx";
 import { bookText } from "../../../text/book.ts";
-import { usePreviewMotion } from "../gallery/use-preview-motion.tsx";
 import "../gallery/gallery.css";
 import "./subjects.css";
 
 /** A card for each subject, which opens its chapter, and offers its first open level. */
 export function Subjects(): ReactNode {
-  const { isMoving, pauseButton } = usePreviewMotion();
   return (
     <div className="subjects" data-pagefind-ignore="">
       <ol className="gallery">
         {(generated as readonly Subject[]).map((subject) => (
-          <SubjectCard key={subject.id} subject={subject} isMoving={isMoving} />
+          <SubjectCard key={subject.id} subject={subject} />
         ))}
       </ol>
-      {pauseButton}
     </div>
   );
 }
 
-interface CardProps {
-  readonly subject: Subject;
-  readonly isMoving: boolean;
-}
-
-function SubjectCard({ subject, isMoving }: CardProps): ReactNode {
+function SubjectCard({ subject }: { readonly subject: Subject }): ReactNode {
   const { id, levels, finales } = subject;
   const { progress } = useProgress();
   const chapter = chapters.find((one) => one.id === id)!;
@@ -48,7 +40,7 @@ function SubjectCard({ subject, isMoving }: CardProps): ReactNode {
   return (
     <li>
       <Link to={chapter.path}>
-        <TilePicture id={`series-${id}`} isMoving={isMoving} />
+        <Emblem name={id} />
         <h3>
           {name}{" "}
           <small>

@@ -1,10 +1,10 @@
 import Link from "@docusaurus/Link";
-import { type ReactNode, useEffect, useState } from "react";
-import { LabPicture, loadDrawing } from "../../../pictures/drawings/picture.tsx";
+import { type ReactNode, useEffect } from "react";
+import { loadDrawing } from "../../../pictures/drawings/picture.tsx";
 import { preloadParts } from "../../../runtime/client/new-worker.ts";
-import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { leadOnOf } from "../../../ui/contents/series-answer.ts";
-import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
+import { Emblem } from "../../../ui/emblem.tsx";
+import { emblemOf } from "../../../ui/emblem-names.ts";
 import { loadBenchCard } from "../../../ui/loading/use-card.ts";
 import { useAnswerPath } from "../../../ui/use-is-embedded.ts";
 import type { RunningLab } from "../state/use-loop.ts";
@@ -95,18 +95,15 @@ interface TeaserProps {
 
 const CODE_OR_BOLD_MARKS = /`|\*\*/g;
 
-/** The next level's title and first picture. */
+/** The next level's title, beside the emblem of its subject. */
 function Teaser({ next, transition }: TeaserProps): ReactNode {
   const { id, title, number, isFinale: isLastLevel } = next;
-  const [drawing, setDrawing] = useState<LabDrawing>();
-  // If this fails, the level's number stands in for its picture. Opening the level tries again and reports the error.
-  useEffect(() => void preloadLevel(id).then(setDrawing, () => undefined), [id]);
+  // If this fails, opening the level tries again and reports the error.
+  useEffect(() => void preloadLevel(id).catch(() => undefined), [id]);
   const heading = isLastLevel ? levelText.nextFinale() : levelText.next({ number });
   return (
     <>
-      <div className="level-preview" aria-hidden="true" inert>
-        <LoadBoundary>{drawing ? <LabPicture drawing={drawing} /> : <b>{number}</b>}</LoadBoundary>
-      </div>
+      <Emblem name={emblemOf(id)} />
       <span>
         <small>{heading}</small> <b>{title}</b>{" "}
         {transition === "" ? null : <small>{transition.replaceAll(CODE_OR_BOLD_MARKS, "")}</small>}
@@ -116,10 +113,9 @@ function Teaser({ next, transition }: TeaserProps): ReactNode {
   );
 }
 
-/** Loads what a level needs to open, and returns its first picture. */
-async function preloadLevel(id: string): Promise<LabDrawing | undefined> {
+/** Loads what a level needs to open. */
+async function preloadLevel(id: string): Promise<void> {
   const { parts: engineParts, firstPicture } = await loadBenchCard(id);
   preloadParts(engineParts);
   if (firstPicture !== undefined) await loadDrawing(firstPicture);
-  return firstPicture;
 }

@@ -6,7 +6,8 @@ import type { BookPage } from "../../../ui/contents/book.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
 import { DoneMark } from "../../../ui/done-mark.tsx";
 import { Inline } from "../../../ui/prose.tsx";
-import { TilePicture } from "../../../ui/tile-picture.tsx";
+import { Emblem } from "../../../ui/emblem.tsx";
+import { emblemOf } from "../../../ui/emblem-names.ts";
 import { progressText } from "../text/progress.ts";
 import type { Rule } from "./rule.ts";
 import { countSolved, type LevelStop, type MappedSubject } from "./stops.ts";
@@ -28,7 +29,7 @@ export function RuleSheets({ subjects }: { readonly subjects: readonly MappedSub
       {begun.map(({ chapter, levels }) => (
         <article key={chapter.id} id={anchorOfRules(chapter)} data-printed={(printed ?? chapter.id) === chapter.id}>
           <header>
-            <TilePicture id={`series-${chapter.id}`} />
+            <Emblem name={emblemOf(chapter.id)} />
             <h3>{shortTitle(chapter.title)}</h3>
             <p>{progressText.levelsSolved(countSolved(levels))}</p>
             <button type="button" className="button-quiet" onClick={() => printOnly(chapter.id)}>

@@ -2,7 +2,8 @@ import Link from "@docusaurus/Link";
 import type { CSSProperties, ReactNode } from "react";
 import { amountsOf } from "../../../ui/contents/amounts.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
-import { TilePicture } from "../../../ui/tile-picture.tsx";
+import { Emblem } from "../../../ui/emblem.tsx";
+import { emblemOf } from "../../../ui/emblem-names.ts";
 import { DetailsButton } from "../chapter-details.tsx";
 import { isUnfinished, QuizRemainder } from "../quiz-remainder.tsx";
 import { progressText } from "../text/progress.ts";
@@ -36,7 +37,7 @@ function Landmark({ subject, hue }: { readonly subject: MappedSubject; readonly 
       data-leads-on={stops.at(-1)?.isDone}
     >
       <Link to={chapter.path} className="subject-map-picture" tabIndex={-1} aria-hidden="true">
-        <TilePicture id={`series-${chapter.id}`} />
+        <Emblem name={emblemOf(chapter.id)} />
       </Link>
       <h2>
         <Link to={chapter.path}>{shortTitle(chapter.title)}</Link>
