@@ -33,6 +33,10 @@ test.each(["two-routes", "an-agent-on-every-node", "wrapped-for-the-router", "co
   (id) => expect(drawOnPhone(id)).toContain(">router</text>"),
 );
 
+test("the calls keep their name on a phone", () => {
+  expect(drawOnPhone("plugin-calls")).toContain(">ADD</text>");
+});
+
 test.each([true, false])("a default route before the address is refused, and stays on the shelf (veth: %s)", (veth) => {
   const settings = { veth, gateway: true };
   expect(drawOnPhone("connect-a-pod", settings)).toMatch(/<g (?=[^>]*"Default route)[^>]*aria-pressed="false"/);

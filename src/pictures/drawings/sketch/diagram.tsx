@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import type { Size } from "../../views/geometry.ts";
+import { fitTightly, wrapTightly } from "../kit/layout/fit.ts";
 import { Ring } from "../kit/shapes/marks.tsx";
 import { during, progress } from "../kit/layout/motion.ts";
 import { INK } from "../kit/shapes/strokes.tsx";
@@ -64,6 +65,7 @@ export function DiagramFigure({ diagram, size, share, ring }: Props): ReactNode 
 const HIGH = { slope: 13, podTitle: 20, areaTitle: 15 };
 const LOW = { slope: 5, podTitle: 11, areaTitle: 8.7, until: 150 };
 const TITLE_PADDING = 4;
+const TITLE_LINE = 13;
 
 function FrameFigure({ frame, ...box }: PlacedFrame): ReactNode {
   const { x, y, width, height } = box;
@@ -73,6 +75,10 @@ function FrameFigure({ frame, ...box }: PlacedFrame): ReactNode {
   const dashes = frame.isAbsent === true ? "4 6" : undefined;
   const isPod = frame.shape === "pod";
   const isPlain = frame.tone === undefined && frame.isAbsent !== true;
+  const room = width - 2 * TITLE_PADDING;
+  const title = phraseText(frame.title);
+  const wraps = !isPod && height >= LOW.until && fitTightly([title], room, "bold") !== title;
+  const lines = wraps ? wrapTightly(title, room, 2, "bold") : [title];
   return (
     <Painted paint="blue">
       {isPod ? (
@@ -87,14 +93,17 @@ function FrameFigure({ frame, ...box }: PlacedFrame): ReactNode {
           strokeDasharray={dashes}
         />
       )}
-      <Text
-        x={x + half}
-        y={y + (isPod ? podTitle : areaTitle)}
-        font="bold"
-        ink={inkOf(frame.tone, isPod ? INK.plain : INK.quiet)}
-        text={phraseText(frame.title)}
-        room={width - 2 * TITLE_PADDING}
-      />
+      {lines.map((line, index) => (
+        <Text
+          key={index}
+          x={x + half}
+          y={y + (isPod ? podTitle : areaTitle) + (index - (lines.length - 1) / 2) * TITLE_LINE}
+          font="bold"
+          ink={inkOf(frame.tone, isPod ? INK.plain : INK.quiet)}
+          text={line}
+          room={room}
+        />
+      ))}
     </Painted>
   );
 }

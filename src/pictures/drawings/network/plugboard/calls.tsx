@@ -21,7 +21,7 @@ const TURNS = 4;
 const LABEL_OFFSET = 25;
 const LANE = 6;
 const ICON_RADIUS = 16;
-/** Two programs that are closer than this have no room for the word between them. */
+/** Two programs that are closer than this have no room for the word between them, unless their own words move up. */
 const WORD_PITCH_MIN = 90;
 
 /** The newest Pod has only the parts that the calls have made by this `share` of them. */
@@ -70,7 +70,7 @@ export function Calls({ board, layout, share }: PlugboardScene & { readonly shar
             <Wire {...call} />
             <Dot {...call} />
             {call.share === 1 && <Arrowhead to={to} ink={INK.act} />}
-            {index > 0 && call.share > 0 && pitch >= WORD_PITCH_MIN && (
+            {index > 0 && call.share > 0 && (
               <Text x={xOf(index + 0.5)} y={y - 3 * LANE} text="ADD" room={pitch} font="bold" ink={INK.act} />
             )}
           </g>
@@ -99,7 +99,7 @@ export function Calls({ board, layout, share }: PlugboardScene & { readonly shar
             {hasWorked && (
               <Text
                 x={x}
-                y={y - LABEL_OFFSET}
+                y={y - LABEL_OFFSET - (pitch < WORD_PITCH_MIN ? LANE : 0)}
                 text={hasFailed ? plugboardText.missing() : (works[index] ?? "")}
                 room={pitch}
                 ink={hasFailed ? INK.bad : INK.cable}
