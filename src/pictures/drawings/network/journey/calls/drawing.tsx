@@ -1,7 +1,9 @@
 import "./calls.css";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, use, useState } from "react";
 import { journeyText } from "../../../../text/journey.ts";
 import type { DrawingProps, Verdict } from "../../../contract.ts";
+import { UnmeasuredContext } from "../../../kit/canvas/canvas.tsx";
+import { widthOf } from "../../../kit/layout/fit.ts";
 import { BUTTON, Clickable, type Clicks } from "../../../kit/controls/clickable.tsx";
 import { CoverBadge } from "../../../kit/controls/covered.tsx";
 import { WON_STYLE } from "../../../kit/shapes/goal.tsx";
@@ -20,6 +22,8 @@ type Props = Pick<DrawingProps<CallsPicture>, "data" | "share" | "size" | "verdi
 const RING_RADIUS = ICON_RADIUS + 1;
 const COVER_RISE = 36;
 const LIST_HEIGHT = 28;
+/** The most that a button of the list takes. */
+const TAB = { height: 37, padding: 45 };
 /** A smaller map would be illegible, so its hops are listed instead. */
 const SCALE_MIN = 0.72;
 
@@ -28,11 +32,12 @@ export function CallsDrawing({ data, share, size, verdict, onClick, clickOf }: P
   const { connections, options } = data;
   const [choice, choose] = useState<{ readonly index: number; readonly of: CallsPicture["trips"] }>();
   const [list, listSize] = useSize();
+  const unmeasured = use(UnmeasuredContext);
   const playing = momentAt(data, share, !hasGoals(data));
   const index = share === 1 && choice?.of === data.trips ? choice.index : playing.index;
   const connection = connections[index];
   const journey = journeyAt(data, index, playing.isLast);
-  const room = size.height - (listSize?.height ?? 0);
+  const room = size.height - (listSize?.height ?? estimateListHeight(data, size.width));
   const scale = scaleFor(data, size.width, room);
   const width = Math.round(size.width / scale);
   const layout = layOut(data.places, options, width);
@@ -65,13 +70,22 @@ export function CallsDrawing({ data, share, size, verdict, onClick, clickOf }: P
             ))}
       </div>
       <div className="journey-fitted" style={{ width, height: room, scale, ...(isWon(playback) && WON_STYLE) }}>
-        <JourneyDrawing journey={journey} options={options} share={playing.share} marks={marks}>
-          <Targets data={data} layout={layout} clicks={{ onClick, clickOf }} />
-          <Question cover={connection?.cover} layout={layout} />
-        </JourneyDrawing>
+        <UnmeasuredContext value={{ ...unmeasured, width }}>
+          <JourneyDrawing journey={journey} options={options} share={playing.share} marks={marks}>
+            <Targets data={data} layout={layout} clicks={{ onClick, clickOf }} />
+            <Question cover={connection?.cover} layout={layout} />
+          </JourneyDrawing>
+        </UnmeasuredContext>
       </div>
     </div>
   );
+}
+
+/** The server cannot measure the list, and a map that is too high would be cut off. */
+function estimateListHeight(data: CallsPicture, width: number): number {
+  if (data.connections.length < 2) return hasGoals(data) ? LIST_HEIGHT : 0;
+  const length = data.connections.reduce((sum, one) => sum + widthOf(tabOf(one)) + TAB.padding, 0);
+  return Math.ceil(length / width) * TAB.height;
 }
 
 function hasGoals({ options: { goals = [] } }: CallsPicture): boolean {
