@@ -9,8 +9,6 @@ import { useLabCard } from "../../ui/loading/use-card.ts";
 import { whenNear } from "../../ui/loading/when-near.ts";
 import { Prose } from "../../ui/prose.tsx";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
-import { Emblem } from "../../ui/emblem.tsx";
-import { emblemOf } from "../../ui/emblem-names.ts";
 import { DoneLabel } from "../../ui/done-mark.tsx";
 import { loadFirstFrame, warmLab } from "./launcher.tsx";
 import { LevelButton } from "./level-button.tsx";
@@ -54,7 +52,7 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
         <Prose text={card.words.task} />
       </div>
       <div className="level-box-picture" aria-hidden="true" inert data-pagefind-ignore="">
-        <Island name={`still-${id}`} hydrates="never" waiting={<Emblem name={emblemOf(id)} />}>
+        <Island name={`still-${id}`} hydrates="never" waiting={labText.loading()}>
           <LevelStill id={id} />
         </Island>
       </div>
