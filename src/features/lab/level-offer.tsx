@@ -1,6 +1,6 @@
 import useBrokenLinks from "@docusaurus/useBrokenLinks";
 import { lazy, type ReactNode, useEffect, useRef } from "react";
-import { anchorOf, type LabCard } from "../../runtime/protocol/card.ts";
+import { anchorOf } from "../../runtime/protocol/card.ts";
 import { labText } from "../../text/lab.ts";
 import { seriesText } from "../../text/series.ts";
 import type { OfferedLevel } from "../../ui/contents/book.ts";
@@ -10,11 +10,13 @@ import { whenNear } from "../../ui/loading/when-near.ts";
 import { Prose } from "../../ui/prose.tsx";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
 import { DoneLabel } from "../../ui/done-mark.tsx";
-import { loadFirstFrame, warmLab } from "./launcher.tsx";
+import { warmLab } from "./launcher.tsx";
 import { LevelButton } from "./level-button.tsx";
+import type * as Still from "./level-still.tsx";
 import { usePlaceInText } from "./state/use-place-in-text.ts";
 
-const LevelStill = lazy(async () => ({ default: (await import("./level-still.tsx")).LevelStill }));
+const loadStill = (): Promise<typeof Still> => import("./level-still.tsx");
+const LevelStill = lazy(async () => ({ default: (await loadStill()).LevelStill }));
 
 interface Props {
   readonly level: OfferedLevel;
@@ -32,7 +34,17 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
   // Closing the level returns the reader to this box.
   usePlaceInText(frame, useOpenLab(id).isShown);
   // If this fails, Play tries again and reports the error.
-  useEffect(() => whenNear(frame.current, () => void preload(card).catch(() => undefined)), [card]);
+  useEffect(
+    () =>
+      whenNear(
+        frame.current,
+        () =>
+          void loadStill()
+            .then(({ preloadLevel }) => preloadLevel(card))
+            .catch(() => undefined),
+      ),
+    [card],
+  );
   return (
     <section
       ref={frame}
@@ -62,13 +74,4 @@ export function LevelOffer({ level: { id, number }, count, isSolved }: Props): R
       <div id={`${headingId}-end`} className="lab-end" />
     </section>
   );
-}
-
-/** Loads the screen and the drawing that the level opens with, so that Play is instant. */
-async function preload(card: LabCard): Promise<void> {
-  const [first, { loadDrawing }] = await Promise.all([
-    loadFirstFrame(card),
-    import("../../pictures/drawings/picture.tsx"),
-  ]);
-  if (first.card.firstPicture !== undefined) await loadDrawing(first.card.firstPicture);
 }
