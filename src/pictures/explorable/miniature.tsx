@@ -1,12 +1,11 @@
 // A figure's first picture, without its controls and its engine, for a tile of the gallery.
-import type { ComponentType, ReactNode } from "react";
+import type { ReactNode } from "react";
 import type { ExplorableCard, Picture } from "../../runtime/protocol/explorable.ts";
 import { VIEW_OPTIONS, type ViewName, type ViewOptions } from "../../runtime/protocol/view-request.ts";
 import { usePlayback } from "../../ui/player/use-playback.ts";
-import type { DrawingProps } from "../drawings/contract.ts";
 import { boxOf } from "../drawings/kit/canvas/canvas.tsx";
 import { NamesContext } from "../drawings/kit/shapes/names.ts";
-import { loadComponent } from "../drawings/load.ts";
+import { type DrawingComponent, loadComponent } from "../drawings/load.ts";
 import { componentOf, loadView } from "../views/load.ts";
 import { useSize } from "../views/use-size.ts";
 import { fillTemplate } from "./explorable-rules.ts";
@@ -37,7 +36,7 @@ export async function loadMiniature(card: ExplorableCard): Promise<ReactNode> {
 interface Props {
   readonly card: ExplorableCard;
   readonly options: Picture;
-  readonly Drawing: ComponentType<DrawingProps<unknown>>;
+  readonly Drawing: DrawingComponent;
 }
 
 /** Shows the last frame, and plays the run when the reader points at it. */
