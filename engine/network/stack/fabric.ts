@@ -332,7 +332,7 @@ export function withRows<Name extends TableName>(
   return { spaces: { ...fabric.spaces, [id]: changed } };
 }
 
-export type TableName = Exclude<keyof NetNamespace, "name" | "owner" | "responder">;
+export type TableName = Exclude<keyof NetNamespace, "name" | "owner" | "udpCleanups" | "responder">;
 
 /** Returns all devices on a link. */
 export function endsOf({ spaces }: Fabric, wire: string): readonly LinkEnd[] {
