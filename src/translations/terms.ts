@@ -46,9 +46,16 @@ function problemOf(term: unknown): string | undefined {
   return undefined;
 }
 
-/** The English of each term and its `also` words, each with the word that the book uses. */
+/**
+ * The English of each term and its `also` words, each with the word that the book uses. Messages stay in English, so a
+ * term of several words, such as "connection refused", is also found by its translation.
+ */
 export function synonymsOf(terms: readonly Term[]): readonly (readonly [other: string, used: string])[] {
-  return terms.flatMap(({ en, zh, also = [] }) =>
-    [en.replace(/ \(.*\)$/, ""), ...also].filter((other) => other !== zh).map((other) => [other, zh] as const),
-  );
+  return terms.flatMap(({ en, zh, also = [] }) => {
+    const english = en.replace(/ \(.*\)$/, "");
+    const pairs = [english, ...also].map((other) => [other, zh] as const);
+    return [...pairs, ...(english.includes(" ") ? [[zh, english] as const] : [])].filter(
+      ([other, used]) => other !== used,
+    );
+  });
 }

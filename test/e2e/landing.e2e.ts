@@ -77,7 +77,7 @@ test("Enter opens a result for the whole text, and the arrow keys go through the
 });
 
 for (const [path, text, result, target] of [
-  ["/glossary/", "taint", "glossary/#taint", "#taint"],
+  ["/glossary/", "taint", "#taint", "#taint"],
   ["/claims/002/", "就绪探针", "002-53", '[id="002-53-says"]'],
 ] as const)
   test(`the filter of ${path} hides no search result, and returns with Back`, async ({ page }) => {

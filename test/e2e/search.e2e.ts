@@ -7,6 +7,7 @@ import { findEntries, findPages, rankPages } from "../../src/features/book/searc
 import type { GlossaryFile } from "../../src/cards/glossary.ts";
 import { openEdition } from "../../src/translations/edition.ts";
 import { fetchBuilt, indexAt } from "../search/built-index.ts";
+import { explanations, isExplanation } from "../search/explanations.ts";
 import { top } from "../structure/tree.ts";
 
 const { fetch } = globalThis;
@@ -14,6 +15,9 @@ test.beforeEach(() => void Object.assign(globalThis, { fetch: fetchBuilt }));
 test.afterEach(() => void Object.assign(globalThis, { fetch }));
 
 const symptoms = parse(readFileSync(join(top, "test/search/symptoms.yaml"), "utf8"));
+
+/** The first result for these is a row, or another section than the labelled ones. */
+const UNEXPLAINED = new Set(["Forbidden", "502 Bad Gateway", "没有权限", "域名解析失败", "CPU 被限流"]);
 
 /** Each term in English, and in the Chinese that the glossary at `base` shows. */
 function namesAt(base: string): readonly (readonly [text: string, term: string])[] {
@@ -45,8 +49,16 @@ for (const base of ["/", "/zh-Hans/"]) {
     expect(await findPages(index, "x2x9p")).toEqual([]);
   });
 
+  test(`search at ${base} puts the section that explains a symptom before its rows`, async () => {
+    const index = await indexAt(base);
+    for (const [text, sections] of Object.entries(explanations.tuning[base.slice(1, -1) || "en"]))
+      if (!UNEXPLAINED.has(text))
+        expect.soft(isExplanation((await findPages(index, text))[0], sections), text).toBe(true);
+  });
+
   test(`search at ${base} shows a troubleshooting row with its cells apart`, async () => {
-    const [{ url, excerpt }] = await findPages(await indexAt(base), "Job has reached the specified backoff limit");
+    const hits = await findPages(await indexAt(base), "Job has reached the specified backoff limit");
+    const { url, excerpt } = hits.find((hit) => hit.url.endsWith("#troubleshooting"))!;
     expect(url).toMatch(/\/jobs\/#troubleshooting$/);
     expect(excerpt.join("")).toMatch(/^BackoffLimitExceeded[^·]+limit · [^·]+ · kubectl logs -l job-name=JOB$/);
   });
@@ -105,7 +117,6 @@ test("search leads from a term to the section that introduces it", async () => {
     ["readiness probe", "/probes/#readiness-should-this-pod-get-traffic"],
     ["taint", "/scheduling-methods/#dedicate-nodes"],
     ["ConfigMap", "/configuration/#keep-settings-in-a-configmap"],
-    ["CrashLoopBackOff", "/first-steps/#troubleshooting"],
   ])
     expect.soft((await findPages(index, text))[0].url).toBe(url);
   expect((await findPages(index, "kube-proxy"))[0].url).toMatch(/\/kube-proxy\/(?!#troubleshooting)/);

@@ -97,7 +97,7 @@ test("search leads into the chapter, and is out of the way when it is left", asy
   await field.focus();
   await expect(results.first()).toBeVisible();
   await field.press("Enter");
-  await expect(page).toHaveURL(/\/probes\/#/);
+  await expect(page).toHaveURL(/\/probes\/\?mark=.*#/);
   await expect(results).toHaveCount(0);
 });
 

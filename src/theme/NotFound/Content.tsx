@@ -8,7 +8,7 @@ export default function NotFoundContent(): ReactNode {
     <main className="plain-page missing-page">
       <h1>{bookText.missing()}</h1>
       <p>{bookText.missingLead()}</p>
-      <SearchBar />
+      <SearchBar parameter="find" />
       <Link className="button-main" to="/map/">
         {bookText.contents()}
       </Link>

@@ -1,15 +1,18 @@
 // Pagefind says where each term occurs. The pages in which the terms are closest together are then fetched, and ranked by their best passage.
+import { withExplanations } from "./search-explanations.ts";
 import { fromIndexed } from "./search-pairs.ts";
 import {
   excerptOf,
   fitOf,
   type IndexedPage,
   introductionOf,
+  type Match,
   matchOf,
-  type Passage,
+  type Page,
   passagesOf,
   type Query,
   scoreOf,
+  wordsOf,
 } from "./search-passages.ts";
 import {
   genericStemsOf,
@@ -29,6 +32,8 @@ export interface SearchHit {
   readonly section: string | undefined;
   /** Every second string is a match. */
   readonly excerpt: readonly string[];
+  /** The words of the heading and of the passage that match. */
+  readonly words: readonly string[];
 }
 
 /** What `src/tools/site/search-index.ts` wrote. */
@@ -39,7 +44,7 @@ export interface SearchIndex {
   readonly entries: readonly Entry[];
 }
 
-interface Entry extends SearchHit {
+interface Entry extends Omit<SearchHit, "words"> {
   /** The address of the chapter that explains the term, if one does. */
   readonly chapter?: string;
 }
@@ -114,7 +119,7 @@ export async function openIndex(directory: string, retry: number): Promise<Searc
 export async function findPages(index: SearchIndex, text: string): Promise<readonly SearchHit[]> {
   const entries = findEntries(index, text);
   const pages = (await rankPages(index, text)).filter(({ title }) => title !== entries[0]?.title);
-  return pages.toSpliced(1, 0, ...entries).slice(0, RESULTS_MAX);
+  return pages.toSpliced(1, 0, ...entries.map((entry) => ({ ...entry, words: [text] }))).slice(0, RESULTS_MAX);
 }
 
 /** The glossary is too long to rank well, so a term is looked up by its names. "network namespace (netns) · 网络命名空间" has four. */
@@ -135,11 +140,12 @@ function normalize(text: string): string {
 
 /** The best passage of each of the best pages. For a term of the glossary, the first is the one that introduces it. */
 export async function rankPages(index: SearchIndex, text: string): Promise<readonly SearchHit[]> {
-  const { pagefind, synonyms } = index;
+  const { pagefind } = index;
   const terms = termsOfQuery(text);
   const last = terms.at(-1);
   if (last === undefined) return [];
-  const phrases = [terms, ...synonymsIn(terms, synonyms)];
+  const synonyms = synonymsIn(terms, index.synonyms);
+  const phrases = [terms, ...synonyms.map(({ used }) => used)];
   const distinct = phrases.flat().filter(({ stem }, at, all) => all.findIndex((first) => first.stem === stem) === at);
   const unfinished = (await pagefind.search(`"${last.text}"`)).results.length === 0 ? last.stem : undefined;
   const generic = genericStemsOf(text);
@@ -154,31 +160,38 @@ export async function rankPages(index: SearchIndex, text: string): Promise<reado
   };
   const found = await Promise.all(distinct.slice(0, TERMS_MAX).map(lookUp));
   const query: Query = {
+    terms,
     weights: new Map(found.map(({ stem, weight }) => [stem, weight])),
     neighbors: new Set(
       phrases.flatMap((phrase) => phrase.slice(1).map(({ stem }, at) => `${phrase[at]?.stem} ${stem}`)),
     ),
     unfinished,
+    synonyms,
   };
   const rowWeight = terms.length <= SUBJECT_TERMS_MAX ? SECONDARY_WEIGHT : 1;
   const entries = findEntries(index, text);
-  const matches = await Promise.all(
-    candidatesOf(found).map(async ({ result, topic }) => {
-      const page = await pageOf(result);
-      const introduction = introductionIn(page, terms, entries);
-      if (introduction !== undefined) return [{ ...introduction, score: introduction.score + topic }];
-      if (!ERRORS_PAGE.test(page.url)) return bestPassageOf(page, query, topic);
-      const isTitle = normalize(page.title).startsWith(normalize(text));
-      const lead = { ...page, passages: page.passages.filter(({ section }) => section === undefined) };
-      return isTitle ? bestPassageOf(lead, query, topic) : bestRowsOf(page, query, rowWeight);
-    }),
+  const pages = await Promise.all(
+    candidatesOf(found).map(async ({ result, topic }) => ({ ...(await pageOf(result)), topic })),
   );
-  const ranked = matches.flat().toSorted(byScore);
-  return (terms.length < REPEAT_TERMS_MIN ? ranked : demoteRepeats(ranked, query)).map(({ title, passage }) => ({
+  const matches = pages.flatMap(({ topic, ...page }) => {
+    const introduction = introductionIn(page, terms, entries);
+    if (introduction !== undefined) return [{ ...introduction, score: introduction.score + topic }];
+    if (!ERRORS_PAGE.test(page.url)) return bestPassageOf(page, query, topic);
+    const isTitle = normalize(page.title).startsWith(normalize(text));
+    const lead = { ...page, passages: page.passages.filter(({ section }) => section === undefined) };
+    return isTitle ? bestPassageOf(lead, query, topic) : bestRowsOf(page, query, rowWeight);
+  });
+  const sorted = matches.toSorted(byScore);
+  const ranked = terms.length < REPEAT_TERMS_MIN ? sorted : demoteRepeats(sorted, query);
+  const chapters = pages.filter(
+    ({ url }) => ![ERRORS_PAGE, SECONDARY_PAGE, MANUAL_PAGE].some((other) => other.test(url)),
+  );
+  return withExplanations(ranked, chapters, query).map(({ title, passage }) => ({
     url: passage.url,
     title,
     section: passage.section,
     excerpt: excerptOf(passage, query),
+    words: wordsOf(passage, query),
   }));
 }
 
@@ -216,12 +229,6 @@ function candidatesOf(found: readonly Occurrences[]): readonly Candidate[] {
   return candidates.toSorted(byScore).slice(0, PAGES_FETCHED);
 }
 
-interface Page {
-  readonly url: string;
-  readonly title: string;
-  readonly passages: readonly Passage[];
-}
-
 /** By a result's id, which is a hash of the page. Each letter that the reader types finds mostly the same pages. */
 const pageCache = new Map<string, Page>();
 
@@ -236,11 +243,6 @@ async function pageOf({ id, data }: Result): Promise<Page> {
   };
   pageCache.set(id, page);
   return page;
-}
-
-interface Match extends Scored {
-  readonly title: string;
-  readonly passage: Passage;
 }
 
 function matchesIn({ title, passages }: Page, query: Query): readonly Match[] {

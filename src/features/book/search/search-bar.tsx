@@ -1,33 +1,76 @@
-import Link from "@docusaurus/Link";
+import { useHistory, useLocation } from "@docusaurus/router";
 import useBaseUrl from "@docusaurus/useBaseUrl";
-import { type FocusEvent, type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from "react";
+import {
+  type FocusEvent,
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useRef,
+  useState,
+} from "react";
 import { flushSync } from "react-dom";
-import { searchText } from "../text/search.ts";
-import type { SearchHit } from "./find-pages.ts";
 import { isComposing } from "../../../ui/input-method.ts";
+import { searchText } from "../text/search.ts";
+import { writeSearch } from "./search-address.ts";
+import type { Results } from "./search-results.tsx";
 
-/** Search over all chapters. The index is loaded with the first letter typed; it exists in a built site only. */
-export function SearchBar(): ReactNode {
+const NO_RESULTS: Results = { status: "" };
+
+/**
+ * Search over all chapters. The index is loaded with the first letter typed; it exists in a built site only. While the
+ * results are open, `parameter` of the address has their text, so that Back, a reload and a link show them again.
+ */
+export function SearchBar({ parameter = "search" }: { readonly parameter?: string }): ReactNode {
   const frame = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
-  const { hits, status, search, searchNow, clear } = useSearch();
-  // The reader may have typed before hydration.
-  useEffect(() => {
-    if (document.activeElement === field.current) search(field.current?.value ?? "");
-    // oxlint-disable-next-line react-hooks/exhaustive-deps
-  }, []);
-  useEffect(() => {
-    const clearIfOutside = ({ target }: Event): void => {
-      if (target instanceof Node && frame.current?.contains(target) !== true) clear();
-    };
-    document.addEventListener("pointerdown", clearIfOutside);
-    return () => document.removeEventListener("pointerdown", clearIfOutside);
-  }, [clear]);
-  // A blur without a related target may be a click on a result, because some browsers do not focus links.
-  const onBlur = ({ relatedTarget }: FocusEvent): void => {
-    if (relatedTarget !== null && frame.current?.contains(relatedTarget) !== true) clear();
+  const directory = useBaseUrl("/pagefind/");
+  const [{ status, list }, setResults] = useState(NO_RESULTS);
+  /** Lets a response be dropped if the reader has since cleared or changed the query. */
+  const latestRequest = useRef(0);
+  const hide = (): void => {
+    latestRequest.current += 1;
+    setResults(NO_RESULTS);
   };
-  const links = (): readonly HTMLElement[] => [...(frame.current?.querySelectorAll("a") ?? [])];
+  const close = (): void => {
+    hide();
+    writeSearch(parameter, "");
+  };
+  /** With `then`, it searches without a pause, and does that to the first result. */
+  const search = async (then?: "click" | "focus"): Promise<void> => {
+    const text = field.current?.value ?? "";
+    if (text.trim() === "") return close();
+    const request = (latestRequest.current += 1);
+    const isWanted = (): boolean => request === latestRequest.current;
+    const keep = (): void => writeSearch(parameter, text);
+    const results = await import("./search-results.tsx")
+      .then(({ findResults }) => findResults({ directory, text, isTyping: !then, isWanted, keep, hide }))
+      .catch((): Results => ({ status: whyUnavailable() }));
+    if (results === undefined || !isWanted()) return;
+    flushSync(() => setResults(results));
+    if (then) frame.current?.querySelector("a")?.[then]();
+  };
+  useArrival(parameter, (text) => {
+    if (text === null || field.current === null) return close();
+    field.current.value = text;
+    void search("focus");
+  });
+  const closeIfOutside = (target: EventTarget | null): void => {
+    if (target instanceof Node && frame.current?.contains(target) !== true) close();
+  };
+  const onPointerDown = useEffectEvent(({ target }: Event) => closeIfOutside(target));
+  // The reader may have typed before hydration.
+  const catchUp = useEffectEvent(() => document.activeElement === field.current && search());
+  useEffect(() => {
+    void catchUp();
+    document.addEventListener("pointerdown", onPointerDown);
+    return () => {
+      latestRequest.current += 1;
+      document.removeEventListener("pointerdown", onPointerDown);
+    };
+  }, []);
+  // A blur without a related target may be a click on a result, because some browsers do not focus links.
+  const onBlur = ({ relatedTarget }: FocusEvent): void => closeIfOutside(relatedTarget);
   const onKey = (event: KeyboardEvent): void => {
     const { key, target } = event;
     const input = field.current;
@@ -36,18 +79,11 @@ export function SearchBar(): ReactNode {
     if (key === "Escape") {
       input.value = "";
       input.focus();
-      return clear();
+      return close();
     }
     if (key === "ArrowDown" || key === "ArrowUp") event.preventDefault();
-    if (target === input) {
-      // The list may still be that of an earlier text.
-      if (key === "Enter") searchNow(input.value, () => links()[0]?.click());
-      if (key === "ArrowDown") searchNow(input.value, () => links()[0]?.focus());
-      return;
-    }
-    const at = links().indexOf(target as HTMLElement);
-    if (key === "ArrowDown") links()[at + 1]?.focus();
-    if (key === "ArrowUp") (links()[at - 1] ?? input).focus();
+    // The list may still be that of an earlier text.
+    if (target === input && (key === "Enter" || key === "ArrowDown")) void search(key === "Enter" ? "click" : "focus");
   };
   const label = searchText.label();
   return (
@@ -56,83 +92,32 @@ export function SearchBar(): ReactNode {
         type="search"
         placeholder={label}
         aria-label={label}
-        onChange={(event) => search(event.target.value)}
-        onFocus={(event) => search(event.target.value)}
+        onChange={() => void search()}
+        onFocus={() => void search()}
         ref={field}
       />
-      <span role="status" className={hits.length > 0 || status === "" ? "visually-hidden" : "search-said"}>
+      <span role="status" className={list !== undefined || status === "" ? "visually-hidden" : "search-said"}>
         {status}
       </span>
-      {hits.length === 0 ? null : (
-        <ul className="search-results">
-          {hits.map((page) => (
-            <li key={page.url}>
-              <Link to={page.url} autoAddBaseUrl={false} onClick={clear}>
-                <strong>{page.title}</strong>
-                {page.section === undefined ? null : <em>{page.section}</em>}
-                <span>
-                  <Marked parts={page.excerpt} />
-                </span>
-              </Link>
-            </li>
-          ))}
-        </ul>
-      )}
+      {list}
     </div>
   );
 }
 
-interface Search {
-  readonly hits: readonly SearchHit[];
-  readonly status: string;
-  readonly search: (text: string) => void;
-  /** Searches without a pause, and calls `then` once the results are shown, unless the text has changed by then. */
-  readonly searchNow: (text: string, then: () => void) => void;
-  readonly clear: () => void;
-}
-
-const TYPING_PAUSE_MILLIS = 200;
-const NO_RESULTS = { hits: [], status: "" } as const;
-
-function useSearch(): Search {
-  const base = useBaseUrl("/pagefind/");
-  /** Lets a response be dropped if the reader has since cleared or changed the query. */
-  const latestRequest = useRef(0);
-  const [results, setResults] = useState<Pick<Search, "hits" | "status">>(NO_RESULTS);
-  const clear = useCallback(() => {
-    latestRequest.current += 1;
-    setResults(NO_RESULTS);
-  }, []);
-  const find = async (text: string, then?: () => void): Promise<void> => {
-    if (text.trim() === "") return clear();
-    const request = (latestRequest.current += 1);
-    try {
-      const { currentSearch } = await import("./current-index.ts");
-      const [findPages] = await Promise.all([
-        currentSearch(base),
-        new Promise((resolve) => setTimeout(resolve, then === undefined ? TYPING_PAUSE_MILLIS : 0)),
-      ]);
-      if (request !== latestRequest.current) return;
-      const hits = await findPages(text);
-      if (request !== latestRequest.current) return;
-      // Pagefind reports a part of its index that did not load as no results.
-      const status =
-        hits.length === 0 && !navigator.onLine ? searchText.noneOffline() : searchText.found({ count: hits.length });
-      flushSync(() => setResults({ hits, status }));
-      then?.();
-    } catch {
-      if (request === latestRequest.current) setResults({ hits: [], status: whyUnavailable() });
-    }
-  };
-  return { ...results, clear, search: (text) => void find(text), searchNow: (text, then) => void find(text, then) };
+/**
+ * Reports each visit, with the text in its address. A link inside the site has none: it could only have copied one from
+ * the router, which does not know that the search was closed.
+ */
+function useArrival(parameter: string, onArrive: (text: string | null) => void): void {
+  const history = useHistory();
+  const visit = useLocation();
+  const arrive = useEffectEvent(({ search }: typeof visit) =>
+    onArrive(history.action === "POP" ? new URLSearchParams(search).get(parameter) : null),
+  );
+  useEffect(() => arrive(visit), [visit]);
 }
 
 function whyUnavailable(): string {
   if (process.env["NODE_ENV"] !== "production") return searchText.missing();
   return navigator.onLine ? searchText.notLoaded() : searchText.offline();
-}
-
-function Marked({ parts }: { readonly parts: readonly string[] }): ReactNode {
-  // oxlint-disable-next-line react/no-array-index-key
-  return parts.map((part, index) => (index % 2 === 1 ? <mark key={index}>{part}</mark> : part));
 }

@@ -9,7 +9,7 @@ import {
   TERM_START,
   WORDING_END,
 } from "./search-pairs.ts";
-import { phraseOf, type SearchTerm, termsOf } from "./search-terms.ts";
+import { hasPhrase, phraseOf, type SearchTerm, type Synonym, termsOf } from "./search-terms.ts";
 
 /** A page as Pagefind stores it. */
 export interface IndexedPage {
@@ -28,12 +28,14 @@ interface Anchor {
 }
 
 export interface Query {
+  readonly terms: readonly SearchTerm[];
   /** By stem. A rarer term weighs more. */
   readonly weights: ReadonlyMap<string, number>;
   /** Each two stems that follow each other, with a space between them. */
   readonly neighbors: ReadonlySet<string>;
   /** The last term, if it is only the beginning of a word. */
   readonly unfinished: string | undefined;
+  readonly synonyms: readonly Synonym[];
 }
 
 /** A paragraph, a list item, a table's row or a code block. */
@@ -50,6 +52,19 @@ export interface Passage {
   readonly defined: readonly (readonly SearchTerm[])[];
   /** From docs/search-wordings.yaml. */
   readonly wordings: readonly (readonly SearchTerm[])[];
+}
+
+export interface Page {
+  readonly url: string;
+  readonly title: string;
+  readonly passages: readonly Passage[];
+}
+
+/** A passage as a result, with the title of its page. */
+export interface Match {
+  readonly title: string;
+  readonly passage: Passage;
+  readonly score: number;
 }
 
 export function passagesOf({ url, content, anchors }: IndexedPage): readonly Passage[] {
@@ -161,7 +176,7 @@ export function scoreOf({ url, terms, heading, asked, wordings }: Passage, query
  */
 export function introductionOf(name: readonly SearchTerm[], passages: readonly Passage[]): Passage | undefined {
   const isName = (terms: readonly SearchTerm[]): boolean => phraseOf(terms) === phraseOf(name);
-  const hasName = (terms: readonly SearchTerm[]): boolean => phraseOf(terms).includes(phraseOf(name));
+  const hasName = (terms: readonly SearchTerm[]): boolean => hasPhrase(terms, name);
   const prose = passages.filter(({ url, terms }) => hasName(terms) && !NOT_PROSE.test(url));
   return (
     prose.find(({ defined }) => defined.some(isName)) ??
@@ -172,7 +187,7 @@ export function introductionOf(name: readonly SearchTerm[], passages: readonly P
 }
 
 /** A source note, a lab or the end of a chapter. */
-const NOT_PROSE = /\?|#(?:lab-|troubleshooting$|summary$)/;
+export const NOT_PROSE: RegExp = /\?|#(?:lab-|troubleshooting$|summary$)/;
 
 /** Scores a short text, such as a title, which fits less the more of it the query lacks. */
 export function fitOf(terms: readonly SearchTerm[], query: Query): number {
@@ -202,6 +217,12 @@ export function matchOf(terms: readonly SearchTerm[], query: Query): number {
 
 function stemIn({ unfinished }: Query, { stem }: SearchTerm): string {
   return unfinished !== undefined && stem.startsWith(unfinished) ? unfinished : stem;
+}
+
+/** The matches as the passage and its heading spell them. */
+export function wordsOf({ heading, terms }: Passage, query: Query): readonly string[] {
+  const matches = [...heading, ...terms].filter((term) => query.weights.has(stemIn(query, term)));
+  return [...new Set(matches.map(({ text }) => text))];
 }
 
 const EXCERPT_TERMS = 36;

@@ -81,10 +81,17 @@ export function genericStemsOf(query: string): ReadonlySet<string> {
   return new Set(generic.filter((stem) => !specific.has(stem)));
 }
 
-/** The book's words for those of the query. */
-export function synonymsIn(terms: readonly SearchTerm[], synonyms: Synonyms): readonly (readonly SearchTerm[])[] {
-  const query = phraseOf(terms);
-  return synonyms.filter(([other]) => query.includes(phraseOf(termsOf(other)))).map(([, used]) => termsOf(used));
+/** Some words of a query, with the book's words for them. */
+export type Synonym = Readonly<Record<"asked" | "used", readonly SearchTerm[]>>;
+
+export function synonymsIn(terms: readonly SearchTerm[], synonyms: Synonyms): readonly Synonym[] {
+  return synonyms
+    .filter(([other]) => hasPhrase(terms, termsOf(other)))
+    .map(([other, used]) => ({ asked: termsOf(other), used: termsOf(used) }));
+}
+
+export function hasPhrase(terms: readonly SearchTerm[], phrase: readonly SearchTerm[]): boolean {
+  return phraseOf(terms).includes(phraseOf(phrase));
 }
 
 /** The stems as one text, in which another phrase can be looked for. */
