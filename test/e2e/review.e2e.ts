@@ -129,6 +129,6 @@ test("a quiz's result leads to the review of its own mistakes, which raises its 
   if (index[key]?.needsOptions !== true) await form.getByRole("button", { name: "Show the options" }).click();
   await answer(form, key.split("/")[0], item, true);
   await page.getByRole("link", { name: "Back to the quiz" }).click();
-  await expect(page.locator(".quiz-score")).toContainText(`${questions.length}/${questions.length}`);
+  await expect(page.locator(".quiz-score")).toContainText("You have corrected 1 mistake since.");
   await expect(page.getByRole("link", { name: "Open the review" })).toBeInViewport();
 });

@@ -54,9 +54,14 @@ test("a pasted link unfolds its passage, and its marks go with the next link", a
   await expectMarked(other, /SIGTERM/);
   await other.goto("/termination/?mark=keep-alive&from=keep-alive#summary");
   await expectMarked(other, /keep alive/);
-  await other.locator('.table-of-contents a[href$="#prestop-hook"]').click();
+  await other.evaluate(() => location.assign("#prestop-hook"));
   await expect(other.locator("#prestop-hook")).toBeInViewport();
   await expect.poll(() => other.evaluate(() => CSS.highlights.get("search-words")?.size ?? 0)).toBe(0);
+});
+
+test("words in a lab's task are marked, below the heading of the section around it", async ({ page }) => {
+  await page.goto("/addressing/?mark=settings&from=Correct+their+network+settings#when-the-mask-is-wrong");
+  await expectMarked(page, /settings/);
 });
 
 test("a search that was closed stays closed when the page changes its own address", async ({ page }) => {

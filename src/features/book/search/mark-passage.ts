@@ -5,6 +5,8 @@ import { type SearchTerm, termsOf } from "./search-terms.ts";
 /** `pages.css` styles it. */
 const HIGHLIGHT = "search-words";
 const HEADING = ":is(h2, h3, h4, h5, h6, dt)[id]";
+/** The index counts a lab's task, and the text after it, as part of the section around the lab. */
+const NEXT_SECTION = `${HEADING}:not([id^="lab-"])`;
 const NOT_TEXT = "script, style, svg, nav, button, [popover], [data-pagefind-ignore]";
 
 interface PlacedTerm extends SearchTerm {
@@ -53,7 +55,7 @@ function sectionAt(start: Element | null): Readonly<Record<"heading" | "text", r
   );
   walker.currentNode = start;
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-    if (node instanceof Element && node.matches(HEADING) && !start.contains(node)) break;
+    if (node instanceof Element && node.matches(NEXT_SECTION) && !start.contains(node)) break;
     if (!(node instanceof Text)) continue;
     const terms = isHeading && start.contains(node) ? heading : text;
     for (const term of termsOf(node.data)) terms.push({ ...term, node });
