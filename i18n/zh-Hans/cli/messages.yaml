@@ -270,6 +270,10 @@ notABoolean:
   source: qovl5d
   linted: 9zmq90
   text: '{name}：应为 true 或 false'
+lockSlip:
+  source: pwbfjy
+  linted: 0ltudo
+  text: 不是 JSON。{cause}如果不是你自己修改的，请从下发的作业中恢复这个文件
 notJson:
   source: 4bykoj
   linted: 9xhq0m

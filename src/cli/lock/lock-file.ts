@@ -119,6 +119,6 @@ function parseJson(text: string, path: string): unknown {
   } catch {
     const slip = explainSlip(LOCK, text, wordsFrom(translation()).common.phrases);
     if (slip === undefined) throw new InvalidInput(cliText.notJson(), { file: path });
-    throw new InvalidInput(printable(cliText.invalidJson({ cause: slip.text })), { file: path, line: slip.line });
+    throw new InvalidInput(printable(cliText.lockSlip({ cause: slip.text })), { file: path, line: slip.line });
   }
 }
