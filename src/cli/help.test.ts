@@ -35,6 +35,12 @@ const OUTPUTS = `## Output files
 A report replaces only an empty file or an earlier report, and never an input. A gradebook or another report for people must be unedited, by its checksum in \`.workbook\` beside it. A report for \`$GITHUB_STEP_SUMMARY\` or \`$GITHUB_OUTPUT\` is appended. Each file is written whole or not at all, so you can run an interrupted command again.
 `;
 
+const CACHE = `## The cache
+
+The command keeps its compiled code and each lab's starting cluster in \`kube-workbook\` below \`XDG_CACHE_HOME\`, or else below \`~/.cache\`, \`~/Library/Caches\` on macOS or \`%LOCALAPPDATA%\` on Windows. That takes at most 200 MB, holds no answers, and may be deleted at any time.
+The command replaces a damaged entry, and ignores a directory that other users can enter. \`WORKBOOK_CACHE=off\` turns the cache off.
+`;
+
 /** Aligned as the formatter aligns it. */
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => row[column]?.length ?? 0)));
@@ -53,7 +59,7 @@ test("the command reference is current", async () => {
     ["Code", "Meaning"],
     help.exitMeanings.map((meaning, code) => [String(code), meaning]),
   );
-  const page = [INTRODUCTION, COMMANDS, commands, LANGUAGE, OUTPUTS, "## Exit codes\n", codes].join("\n");
+  const page = [INTRODUCTION, COMMANDS, commands, LANGUAGE, OUTPUTS, CACHE, "## Exit codes\n", codes].join("\n");
   await expect(page).toMatchFileSnapshot(join(ROOT, "docs/guide/commands.md"));
 });
 
