@@ -17,7 +17,7 @@ export function ReplacedHistory({ session, prefix = "", onRestore }: Props): Rea
   const [chosen, setChosen] = useState(0);
   if (spans === undefined) return null;
   const index = Math.min(chosen, spans.length - 1);
-  const texts = spans.map(describe);
+  const texts = spans.map(describeSpan);
   const restore = (): void => {
     session.restoreReplaced(index);
     setChosen(0);
@@ -54,7 +54,9 @@ export function ReplacedHistory({ session, prefix = "", onRestore }: Props): Rea
   );
 }
 
-function describe(span: Readonly<Record<"from" | "to", number>>): Readonly<Record<"label" | "sentence", string>> {
+export function describeSpan(
+  span: Readonly<Record<"from" | "to", number>>,
+): Readonly<Record<"label" | "sentence", string>> {
   const from = formatClock(span.from);
   const to = formatClock(span.to);
   if (from === to) return { label: from, sentence: workbenchText.replacedAt({ time: from }) };
