@@ -153,7 +153,7 @@ async function correctTicks(learner: Learner): Promise<void> {
   await openAnswer();
   await expectText(ANSWER, "2 points will come back in your review.");
   await tick(5);
-  await click(`${ANSWER} button`, "Add 1 missed point");
+  await expectText(ANSWER, "1 point will come back in your review.");
   const exported = await learner.exportText();
   await learner.deleteAll();
   await learner.importText(exported);
