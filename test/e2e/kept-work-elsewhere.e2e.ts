@@ -132,11 +132,9 @@ async function importMistake(learner: Learner): Promise<void> {
 async function correctTicks(learner: Learner): Promise<void> {
   const { goto, reload, evaluate, find, click, poll, expectText } = learner;
   const openAnswer = async (): Promise<void> => {
-    // The page's script takes the question over once it is near the window.
-    await poll(`(${find(ANSWER)}.scrollIntoView({ behavior: "instant" }), !${find(`${ANSWER} input`)}.disabled)`).toBe(
-      true,
-    );
+    await learner.waitFor('html[data-has-hydrated="true"]');
     if ((await evaluate(`${find(`${ANSWER} details`)}.open`)) === false) await click(`${ANSWER} summary`);
+    await learner.waitFor(`${ANSWER} input:enabled`);
   };
   const tick = (number: number) => click(`${ANSWER} li:nth-of-type(${number}) input`);
   await goto(`${TERMINATION}#summary`);
