@@ -113,7 +113,7 @@ test("work from the shell reaches the gradebooks of Canvas and Moodle with its p
     `Identifier,Full name,Grade,Last modified (grade)\r\nParticipant 72,Ada Lovelace,${points},\r\n`,
   );
   expect([canvas.error, moodle.error]).toEqual([
-    expect.stringMatching(/^.*no row for Okri.*\n.*1 of 2 learners\n$/),
+    expect.stringMatching(/^.*no row for Okri.*\n.*Display Grade as.*\n.*1 of 2 learners\n$/),
     expect.stringMatching(/^.*1 of 1 learner\n$/),
   ]);
 });

@@ -17,6 +17,7 @@ import { startLocal } from "../../src/worker/local.ts";
 import { momentStore } from "../../src/runtime/storage/moment-store.ts";
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
 import { progressStore } from "../../src/runtime/storage/progress-store.ts";
+import { importOldProgress } from "../../src/runtime/storage/upgrade/old-progress.ts";
 import { furtherVersionOf, versionsIn, withKept, withoutGitData } from "../../src/kinds/project/project-history.ts";
 import { projectStore } from "../../src/kinds/project/project-store.ts";
 import { savedSetsIn } from "../../src/kinds/project/saved-files.ts";
@@ -97,7 +98,9 @@ function switchTo(next: typeof browser): void {
   browser = newBrowser();
   deleteAllWork();
   browser = next;
+  // A page does both as it opens.
   progressStore().reread();
+  void importOldProgress(localStorage, progressStore());
 }
 
 /** Opens a stage as src/workbench/session/use-managed-session.ts and use-attempt.ts do. */
