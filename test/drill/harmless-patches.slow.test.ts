@@ -187,8 +187,8 @@ test("a patch that blocks the drain of another workload is withheld, even if tha
 test.each([
   ["httpGet: { path: /live, port: http, scheme: HTTPS }", "scheme: HTTPS"],
   ["grpc: { port: 8080, service: live }", "service: live"],
-  ["tcpSocket: { port: 9090 }", "port: 9090"],
-  ["httpGet: { port: 9090, httpHeaders: [{ name: Key, value: hidden }] }", "port: 9090"],
+  ["tcpSocket: { port: 10254 }", "port: 10254"],
+  ["httpGet: { port: 10254, httpHeaders: [{ name: Key, value: hidden }] }", "port: 10254"],
 ])("a new startup probe keeps the settings of the liveness probe with %s", (handler, kept) => {
   const probe = `livenessProbe: { ${handler}, timeoutSeconds: 6, terminationGracePeriodSeconds: 7 }`;
   const { patch } = resultOf(inContainer(probe, withoutLine(HARDENED, "/live")), "slow-start");

@@ -134,12 +134,12 @@ test("an exam goes on after a login and a command that lacked a part, but is not
     for (const chunk of Object.keys(bundle.chunks)) worker.unavailable.add(chunk);
     expect(enter(worker, [line]).output).toSatisfy(isLoadFailure);
     worker.unavailable.clear();
-    expect(enter(worker, [line])).toMatchObject({ output: expect.not.toSatisfy(isLoadFailure), task: number });
+    expect(enter(worker, [line])).toMatchObject({ output: expect.not.toSatisfy(isLoadFailure), extra: number });
   }
   expect(worker.call("look", VIEW)).toMatchObject({ reply: { kind: "failed" } });
   const restored = startWorker(bundle);
   restored.unavailable.add("yq");
-  restored.send({ kind: "start", lab: id, files: {}, work: worker.call("work", undefined) });
+  restored.send({ kind: "start", lab: id, files: {}, hostState: worker.call("hostState", undefined) });
   for (const line of [`ssh ${host}`, "touch unsaved"]) restored.send({ kind: "command", line });
   expect(restored.posted.map(({ kind }) => kind)).toEqual(["frame", "broken", "broken"]);
 });
