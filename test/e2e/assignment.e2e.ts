@@ -163,6 +163,7 @@ test("a name draws the incident, whose work is handed in and continues elsewhere
   await expect(rowOf(page, entry)).toHaveAttribute("data-state", "solved");
   await rowOf(page, entry).getByRole("link").click();
   await waitForLab(page, id);
+  await page.getByRole("button", { name: "Back to the terminal" }).click();
   await type(bench, "echo found $(kubectl get configmap mine -o name)");
   await expect(screenOf(bench)).toContainText("found configmap/mine");
 });
