@@ -172,3 +172,13 @@ test("a server reads the variables that its shell has exported", () => {
     [0, 1],
   );
 });
+
+test.each([
+  ["traefik/whoami:v1.11", "/whoami"],
+  ["nginx:1.27", "nginx -g 'daemon off;'"],
+])("a second server cannot bind the port of PID 1 in %s", (image, command) => {
+  const world = advance(exec(boot(workers(1), { seed: 1 }), `kubectl run p --image=${image}`).world, { for: 30_000 });
+  const { stderr, exitCode } = exec(world, `timeout 10 kubectl exec p -- ${command}`);
+  expect(stderr).toContain("Address already in use");
+  expect(exitCode).toBe(1);
+});

@@ -100,7 +100,7 @@ export function contextFor(
     memoryLimitBytes: container.view.memoryLimitBytes,
     cpuLimitMilli: container.view.cpuLimitMilli,
     chance: container.chance,
-    takenPorts: () => takenPorts(state, container, now),
+    takenPorts: (pid) => takenPorts(state, container, { pid, now }),
     pooledPorts: () => pooledPorts(state, sandbox?.view.ip),
     listeners: () => socketsSeenBy(state, container, now),
     socketPorts: (server, path) => socketPorts(state, container, { server, path }),
@@ -172,14 +172,22 @@ export function insideOf(
   );
 }
 
-/** Ports that servers of other containers in the same network namespace listen on. */
-function takenPorts(state: RuntimeState, container: Container, now: Millis): readonly number[] {
+/**
+ * Ports that other servers in the network namespace of the process `pid` listen on. Not modeled: servers that a shell
+ * has started in the same container, because it may have stopped them during this step.
+ */
+function takenPorts(
+  state: RuntimeState,
+  container: Container,
+  { pid, now }: { readonly pid: number; readonly now: Millis },
+): readonly number[] {
+  const isBesideServer = container.main?.kind === "server" && container.main.pid !== pid;
   const podSandbox = sandboxOf(state, container);
   // Only pods of the host's network share an address with others.
   const sandboxes = podSandbox?.config.isHostNetwork === true ? sandboxesAt(state, podSandbox.view.ip) : [podSandbox];
   return sandboxes
     .flatMap((sandbox) => containersIn(state, sandbox))
-    .filter((other) => other.view.id !== container.view.id)
+    .filter((other) => other.view.id !== container.view.id || isBesideServer)
     .flatMap((other) => serversIn(other.main))
     .flatMap(({ program, listensAt }) =>
       now >= listensAt ? program.ports.filter((entry) => entry.protocol !== "udp").map((entry) => entry.port) : [],

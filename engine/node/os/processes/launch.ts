@@ -104,7 +104,7 @@ function launchPlaceholder(words: readonly string[], pid: number, context: TaskC
     return openServer(
       {
         ...configureFromEnvironment(program, context.environment),
-        ports: program.ports.filter(({ port }) => !context.takenPorts().includes(port)),
+        ports: program.ports.filter(({ port }) => !context.takenPorts(pid).includes(port)),
       },
       pid,
       context,

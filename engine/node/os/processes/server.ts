@@ -31,7 +31,7 @@ export function openServer(program: ServerProgram, pid: number, context: TaskCon
   if (refused !== undefined) return refused;
   const unbound = program.ports[0]?.address === undefined ? undefined : exitIfAddressForeign(program, pid, context);
   if (unbound !== undefined) return unbound;
-  const cannotBind = isPortTaken(program, context);
+  const cannotBind = isPortTaken(program, pid, context);
   // The nginx image's entrypoint scripts log before nginx tries to bind.
   if (!cannotBind || program.software === "nginx")
     for (const line of program.logLines)
@@ -174,7 +174,7 @@ export function advanceServer(server: ServerTask, context: TaskContext): Task {
   if (server.drainsUntil !== undefined && server.drainsUntil <= now && !waitsForClients(server, context))
     return exited(server.pid, server.exitCode);
   if (server.exitsAt !== undefined && server.exitsAt <= now) return exited(server.pid, server.program.exitCode);
-  if (server.listensAt === now && isPortTaken(server.program, context))
+  if (server.listensAt === now && isPortTaken(server.program, server.pid, context))
     return failToBind(server.program, server.pid, context);
   return touchHeartbeatFile(server.progress === undefined ? server : logProgress(server, context), context);
 }
@@ -198,18 +198,18 @@ export function connectionHandlingOf({
   return isWebServer ? "closed" : undefined;
 }
 
-function isPortTaken(program: ServerProgram, context: TaskContext): boolean {
+function isPortTaken(program: ServerProgram, pid: number, context: TaskContext): boolean {
   // A placeholder's ports are assumptions, which must not make it fail.
-  return program.name !== PLACEHOLDER && takenPort(program, context) !== undefined;
+  return program.name !== PLACEHOLDER && takenPort(program, pid, context) !== undefined;
 }
 
-function takenPort(program: ServerProgram, context: TaskContext): number | undefined {
-  return program.ports.find(({ port, protocol }) => protocol !== "udp" && context.takenPorts().includes(port))?.port;
+function takenPort(program: ServerProgram, pid: number, context: TaskContext): number | undefined {
+  return program.ports.find(({ port, protocol }) => protocol !== "udp" && context.takenPorts(pid).includes(port))?.port;
 }
 
 /** Another program of the network namespace listens on the port: bind(2) EADDRINUSE. */
 function failToBind(program: ServerProgram, pid: number, context: TaskContext): Task {
-  if (program.software === "nginx") return failNginxBind(takenPort(program, context) ?? 0, pid, context);
+  if (program.software === "nginx") return failNginxBind(takenPort(program, pid, context) ?? 0, pid, context);
   context.log.push({ at: context.now, stream: "stderr", text: `${program.name}: bind: Address already in use` });
   return exited(pid, 1);
 }

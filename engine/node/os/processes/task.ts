@@ -367,8 +367,8 @@ export interface TaskContext extends Notices {
   }[];
   /** The ports of the database servers whose Unix socket this container sees at a path. */
   readonly socketPorts?: (server: "mysqld" | "postgres", path: string) => readonly number[];
-  /** Ports in use by other containers of the same network namespace. */
-  readonly takenPorts: () => readonly number[];
+  /** Ports in use by other processes than `pid` in the same network namespace. */
+  readonly takenPorts: (pid: number) => readonly number[];
   /** Ports to which a flow keeps a pool of connections. */
   readonly pooledPorts?: () => readonly number[];
   /** The servers that the image knows by command name. */

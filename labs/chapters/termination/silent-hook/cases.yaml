@@ -131,6 +131,13 @@ wrong:
       - kubectl apply -f web.yaml
     fails: no-lost
     message: gap
+  starts-a-second-server:
+    edits:
+      web.yaml: |
+        -            preStop: { sleep: { seconds: 5 } }
+        +            preStop: { exec: { command: [/whoami] } }
+    fails: no-lost
+    message: no-binary
 
 redundant:
   warning: the cause implies it, but it confirms the first command

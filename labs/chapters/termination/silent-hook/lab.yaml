@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 answer: commands
 kind: fault injection
 claims: [002-26, 002-31]

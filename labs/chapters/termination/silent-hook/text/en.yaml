@@ -52,7 +52,7 @@ messages:
   no-binary:
     expected: no failed request
     observed: "{lost} failed"
-    happened: This image has neither `sleep` nor a shell, so the `exec` hook fails.
+    happened: This image has neither `sleep` nor a shell, so an `exec` hook has nothing to wait with.
     next: Which kind of hook needs nothing from the image?
   short-hook:
     expected: no failed request
