@@ -20,6 +20,12 @@ right:
       web.yaml: |
         -      command: [sh, -c, "exec /web-app"]
         +      command: [sh, -c, 'exec "$@"', --, /web-app]
+  found-on-the-path:
+    says: names the application without its path, which the image has on PATH too
+    edits:
+      web.yaml: |
+        -      command: [sh, -c, "exec /web-app"]
+        +      command: [web-app]
 
 wrong:
   longer-grace:
