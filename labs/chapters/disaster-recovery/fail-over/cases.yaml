@@ -15,6 +15,20 @@ right:
       - "kubectl expose deployment guestbook --port=80 --type=LoadBalancer"
       - "kubectl exec db -- redis-cli replicaof no one"
       - "kubectl annotate service guestbook external-dns.alpha.kubernetes.io/hostname=guestbook.example"
+  other-names:
+    commands:
+      - kubectl exec db -- redis-cli slaveof no one
+      - kubectl create deployment gb --image=us-docker.pkg.dev/google-samples/containers/gke/gb-frontend:v5 --replicas=2
+      - kubectl expose deployment gb --name=front --type=LoadBalancer --port=80
+      - kubectl annotate service front external-dns.alpha.kubernetes.io/hostname=guestbook.example.
+      - sleep 400
+  other-service-name:
+    commands:
+      - kubectl apply -f backup.yaml
+      - kubectl expose deployment guestbook --name=guestbook-b --type=LoadBalancer --port=80
+      - kubectl annotate service guestbook-b external-dns.alpha.kubernetes.io/hostname=guestbook.example
+      - kubectl exec db -- redis-cli replicaof no one
+      - sleep 120
 
 wrong:
   nothing-restored:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 44
 answer: commands
 claims: [000-19, 000-20]
@@ -37,8 +37,16 @@ picture:
 checks:
   - id: restored
     conditions:
-      - { object: deployment/guestbook, cel: "object.status.?readyReplicas.orValue(0) > 0", phrase: not-ready }
-      - { message: restored/service, endpoints: { service: guestbook, pods: 1 } }
+      - objects: pods
+        cel: >-
+          objects.exists(p, p.status.?containerStatuses.orValue([]).exists(c, c.ready && c.image.contains("/gb-frontend")))
+        phrase: not-ready
+      - message: restored/service
+        holds: >-
+          cluster.pods.filter(p, p.spec.containers.exists(c, c.image.contains("/gb-frontend"))).exists(p,
+          cluster.endpointslices.exists(s, type(s.?endpoints.orValue(null)) == list
+          && s.endpoints.exists(e, p.status.?podIP.orValue("") in e.addresses)))
+        phrase: no-service
   - id: promoted
     conditions:
       - { command: kubectl exec db -- redis-cli set drill done, matches: ^OK$ }

@@ -23,12 +23,12 @@ checks:
     proves: The data came from the replica. The backup held only Kubernetes objects.
 messages:
   restored:
-    expected: a ready replica of the Deployment guestbook
-    happened: "`guestbook` has no ready Pod in city B."
+    expected: a ready Pod of the guestbook
+    happened: No ready Pod in city B runs the guestbook's image.
     next: Run `kubectl get deployments,pods`, and compare the result with `backup.yaml`.
   restored/service:
-    expected: the Service guestbook leads to the application's Pod
-    happened: The application runs, but no Service `guestbook` leads to exactly one Pod.
+    expected: a Service leads to the application
+    happened: The application runs, but no Service leads to it.
     next: Run `kubectl get services`. If it is missing, apply the backup again and read the error to its end.
   promoted:
     expected: a write succeeds
@@ -46,13 +46,14 @@ messages:
   switched:
     expected: the guestbook responds at guestbook.example
     happened: Visitors cannot read the guestbook at `guestbook.example`.
-    next: Compare the address in `curl -v -m 2 guestbook.example` with `kubectl get service guestbook`. What tells ExternalDNS about the name?
+    next: Compare the address in `curl -v -m 2 guestbook.example` with `kubectl get services`. What tells ExternalDNS about the name?
   kept:
     expected: the entries ada,ben
     happened: The entries from city A can no longer be read.
     next: Undo that command, or start over, and promote the replica without replacing its Pod or overwriting the entries.
 phrases:
   not-ready: it has no ready Pod
+  no-service: none does
 hints:
   - Begin with `kubectl apply -f backup.yaml`, and read the error. Which value in the file belonged to the old cluster?
   - Leave out the line with `clusterIP`, for example with `sed`. The Redis command `replicaof no one` ends replication, and ExternalDNS reads the Service's annotation.
