@@ -17,6 +17,12 @@ right:
              spec:
         +      activeDeadlineSeconds: 60
                restartPolicy: Never
+  ignores-evictions:
+    edits:
+      job.yaml: |2
+           activeDeadlineSeconds: 300
+        +  podFailurePolicy:
+        +    rules: [{ action: Ignore, onPodConditions: [{ type: DisruptionTarget }] }]
 wrong:
   all-at-once:
     edits:
@@ -60,6 +66,32 @@ wrong:
         +    spec:
         +      activeDeadlineSeconds: 300
     fails: deadline
+  ignores-failures:
+    edits:
+      job.yaml: |2
+           activeDeadlineSeconds: 300
+        +  completionMode: Indexed
+        +  backoffLimitPerIndex: 3
+        +  podFailurePolicy:
+        +    rules: [{ action: Ignore, onExitCodes: { operator: NotIn, values: [0] } }]
+    fails: retries
+    message: retries/attempts
+  fails-at-once:
+    edits:
+      job.yaml: |2
+           activeDeadlineSeconds: 300
+        +  podFailurePolicy:
+        +    rules: [{ action: FailJob, onExitCodes: { operator: NotIn, values: [0] } }]
+    fails: retries
+    message: retries/attempts
+  no-retry-of-a-batch:
+    edits:
+      job.yaml: |2
+           activeDeadlineSeconds: 300
+        +  completionMode: Indexed
+        +  backoffLimitPerIndex: 0
+    fails: retries
+    message: retries/attempts
 survivors:
   longer:*containers.0.name: the container may have any name
   longer:*command.1: sh -cx also runs the script

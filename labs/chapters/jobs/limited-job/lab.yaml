@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 441
 answer: files
 simulatedOnly: process
@@ -30,6 +31,21 @@ checks:
         object: job/thumbnails
         field: spec.template.spec.restartPolicy
         equals: Never
+      # A copy of the Job runs one batch at a time, and every attempt fails.
+      - message: retries/attempts
+        after:
+          - >-
+            kubectl get job thumbnails -o json | jq '.metadata = {name: "corrupt"} | .spec.parallelism = 1
+            | del(.spec.selector, .spec.template.metadata, .spec.activeDeadlineSeconds, .spec.ttlSecondsAfterFinished)
+            | .spec.template.spec.containers[].command = ["false"]' | kubectl create -f -
+          - kubectl wait --for=condition=Failed job/corrupt --timeout=180s
+        objects: pods
+        selector: { job-name: corrupt }
+        cel: >-
+          objects.size() == 4
+          && objects.all(p, p.metadata.labels[?"batch.kubernetes.io/job-completion-index"].orValue("0") == "0")
+        observed: >-
+          objects.filter(p, p.metadata.labels[?"batch.kubernetes.io/job-completion-index"].orValue("0") == "0").size() - 1
   - id: deadline
     conditions:
       - { object: job/thumbnails, field: spec.activeDeadlineSeconds, equals: 300 }

@@ -30,6 +30,10 @@ messages:
     expected: a new Pod for each retry
     happened: A retry would restart the container in the same Pod.
     next: Read `kubectl explain job.spec.template.spec.restartPolicy`. Which value leaves a failed container alone?
+  retries/attempts:
+    expected: 3 retries of a failing batch, and then a failed Job
+    happened: In a test of three minutes, a batch that always fails was retried {found} times.
+    next: Look at `kubectl get job thumbnails -o yaml`. Which other field decides what happens after a failure?
   deadline:
     expected: a deadline of 300 seconds for the Job
     happened: The Job as a whole has no deadline of 300 seconds.
