@@ -97,6 +97,19 @@ wrong:
       - kubectl delete pod web-1
     fails: replies
     message: deleted
+  widens-the-range:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.7
+      - ssh worker-1 sed -i s/10.244.0.5/10.244.0.9/ /etc/cni/net.d/pods.conflist
+    fails: starts
+    message: leaked
+  routes-the-new-pod-away:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.7
+      - ssh worker-2 ip route add 10.244.0.4 via 192.168.64.3
+      - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.4
+    fails: replies
+    message: silent
 
 blind:
   right:

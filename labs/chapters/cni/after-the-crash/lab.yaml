@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 answer: commands
 claims: [000-55, 003-190]
 level:
@@ -67,6 +67,8 @@ checks:
         each: [worker-1, worker-2]
         command: ssh <<id>> ip route get 10.245.0.1
         contains: "via 192.168.64.1 "
+      - message: silent
+        command: for ip in $(kubectl get pod web-4 -o jsonpath={.status.podIP}); do kubectl exec api -- ping -c 1 -W 1 $ip; done
   - id: starts
     conditions:
       - message: reserved
@@ -74,6 +76,7 @@ checks:
         command: ssh worker-1 'grep -r "$(crictl pods -q --name <<id>>)" /var/lib/cni/networks/pods'
       - { object: pod/web-4, field: status.phase, equals: Running }
       - { message: moved, object: pod/web-4, field: spec.nodeName, equals: worker-1 }
+      - { message: leaked, command: ssh worker-1 grep -rl 5d0c4f1b79d3b /var/lib/cni/networks/pods; true, matches: ^$ }
 
 replies:
   harms: [reserved]

@@ -1,10 +1,5 @@
 standard: []
 right:
-  half-the-range:
-    edits:
-      pods.conflist: |
-        -      "subnet": "10.244.0.0/24"
-        +      "subnet": "10.244.0.128/25"
   ranges-and-ptp:
     edits:
       pods.conflist: |
@@ -97,6 +92,20 @@ wrong:
         +      "type": "host-local",
         +      "subnet": "10.244.0.0/24", "routes": [{ "dst": "0.0.0.0/0", "gw": "10.244.0.254" }]
     fails: replies
+  part-of-the-cidr:
+    edits:
+      pods.conflist: |
+        -      "subnet": "10.244.0.0/24"
+        +      "subnet": "10.244.0.128/25"
+    fails: addresses
+    message: partial
+  range-for-four:
+    edits:
+      pods.conflist: |
+        -      "subnet": "10.244.0.0/24"
+        +      "subnet": "10.244.0.0/24", "rangeStart": "10.244.0.10", "rangeEnd": "10.244.0.13"
+    fails: addresses
+    message: partial
 
 blind:
   right:

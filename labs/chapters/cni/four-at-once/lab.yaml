@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: files
 claims: [000-54, 000-87, 003-11]
 level:
@@ -38,6 +39,9 @@ checks:
         holds: cluster.pods.filter(p, p.status.podIP.startsWith("10.244.1.")).size() == 1
       - message: foreign
         holds: cluster.pods.filter(p, p.status.podIP.startsWith("10.244.0.")).size() == 4
+      - message: partial
+        command: kubectl exec web-1 -- ip -o address; jq -r '.. | objects | .rangeStart, .rangeEnd' pods.conflist
+        cel: '!stdout.matches(r"inet \S+/(2[5-9]|3\d)") && stdout.findAll(r"(?m)^10\S+$").all(ip, ip.matches(r"\.([012]|25[45])$"))'
   - id: replies
     conditions:
       - { message: too-wide, command: ssh worker-1 ip route, cel: '!stdout.matches(r"/(1?\d|2[0-3]) dev cni0")' }

@@ -70,6 +70,16 @@ messages:
     observed: it is on another node
     happened: "`web-4` runs, but on another node instead of `worker-1`."
     next: Take that back. Which file's sandbox does `crictl pods` not list?
+  leaked:
+    expected: a file only for each sandbox that exists
+    observed: a leaked address
+    happened: "`web-4` runs, but an address is still reserved for a sandbox that is gone."
+    next: Which file's sandbox does `crictl pods` not list?
+  silent:
+    expected: a reply to the ping
+    observed: no reply
+    happened: The other Pods reply to `api`, but `web-4` does not.
+    next: Which route does `worker-2` choose for its address?
   too-narrow:
     expected: a route for the whole Pod CIDR
     observed: a route for a part of it

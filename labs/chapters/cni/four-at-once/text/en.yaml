@@ -41,6 +41,11 @@ messages:
     observed: other addresses
     happened: The Pods run, but outside the Pod CIDR of `worker-1`, so `worker-2` does not route the pings to them.
     next: It sends `worker-1` only the packets for that node's Pod CIDR.
+  partial:
+    expected: the whole Pod CIDR of worker-1
+    observed: a part of it
+    happened: The Pods have addresses, but IPAM may use only a part of the node's Pod CIDR.
+    next: No other node can use the rest. Give IPAM the whole CIDR, with its prefix length.
   too-wide:
     expected: a reply to the ping
     observed: no reply
