@@ -60,6 +60,26 @@ wrong:
       commands.sh: |
         +kubectl patch daemonset resizer -p '{"spec":{"template":{"spec":{"containers":[{"name":"resizer","securityContext":{"readOnlyRootFilesystem":true}}]}}}}'
     fails: writes
+  no-writes-in-replacements:
+    edits:
+      commands.sh: |
+        +sleep 20
+        +kubectl patch daemonset resizer -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null},"template":{"spec":{"containers":[{"name":"resizer","securityContext":{"readOnlyRootFilesystem":true}}]}}}}'
+    fails: writes
+    message: writes/later
+  no-writes-on-the-new-node:
+    commands:
+      - scp no-mkdir.json worker-1:/var/lib/kubelet/seccomp/
+      - kubectl delete pods -l app=resizer
+      - sleep 10
+      - kubectl patch daemonset resizer -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null},"template":{"spec":{"containers":[{"name":"resizer","securityContext":{"readOnlyRootFilesystem":true}}]}}}}'
+      - ssh worker-2 mkdir -p /var/lib/kubelet/seccomp
+      - scp no-mkdir.json worker-2:/var/lib/kubelet/seccomp/
+      - kubectl delete pods -l app=resizer --field-selector=spec.nodeName=worker-2
+      - sleep 10
+      - kubectl patch daemonset resizer --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/securityContext"}]'
+    fails: writes
+    message: writes/every-pod
 redundant:
   runs: it tells a Pod that does not start from one whose profile refuses too little
 blind:

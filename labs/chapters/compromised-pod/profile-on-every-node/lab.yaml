@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 593
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }, { name: worker-2, images: all }] }
@@ -61,7 +61,7 @@ checks:
         matches: &refused Operation not permitted|Bad system call|Permission denied|not implemented
       - each: *nodes
         message: refuses/later
-        after: [kubectl delete pods -l app=resizer, sleep 5]
+        after: &replaced [kubectl delete pods -l app=resizer, sleep 5]
         command: *mkdir
         matches: *refused
   - id: writes
@@ -72,6 +72,13 @@ checks:
           kubectl exec $(kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-1 -o name) --
           sh -c 'echo saved > /tmp/picture && cat /tmp/picture'
         matches: ^saved$
+      # Until the repair, the Pod on worker-2 does not run.
+      - message: writes/every-pod
+        command: &write >-
+          for pod in $(kubectl get pods -l app=resizer --field-selector=status.phase=Running -o name); do
+          kubectl exec $pod -- sh -c 'echo saved > /tmp/picture'; done
+        matches: ^$
+      - { message: writes/later, after: *replaced, command: *write, matches: ^$ }
 
 diagnoses:
   - message: refuses/no-profile

@@ -31,6 +31,14 @@ messages:
     expected: a file can be written in /tmp
     happened: "`resizer` cannot write a file in `/tmp` on `worker-1`."
     next: Refuse only the creation of directories, as the approved profile does, and keep the Pod running.
+  writes/every-pod:
+    expected: a file can be written in /tmp on both nodes
+    happened: "`resizer` can write a file in `/tmp` on `worker-1`, but not in every Pod."
+    next: Try it in each Pod, and refuse only the creation of directories, as the approved profile does.
+  writes/later:
+    expected: a file can be written in /tmp in a new Pod too
+    happened: After the Pods were replaced, one could not write a file in `/tmp`.
+    next: Compare the DaemonSet's template with `resizer.yaml`, and each node's profile with the approved one.
   refuses/no-profile:
     expected: a seccomp profile of the type `Localhost`
     observed: another type, or no profile
