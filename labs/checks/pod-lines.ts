@@ -45,6 +45,14 @@ export function hasProbeError(lines: readonly TraceLine[], prefix = ""): boolean
   );
 }
 
+/** The error of the failed probe that led to a kill. */
+export function probeErrorOf(lines: readonly TraceLine[], { line: kill, pod, probe }: ProbeKill): string {
+  const errors = lines
+    .filter((line) => line.reason === "Unhealthy" && line.at <= kill.at && isAboutPod(line, pod))
+    .map(({ facts }) => String(facts?.["message"]));
+  return errors.findLast((error) => error.toLowerCase().startsWith(probe))?.trim() ?? "";
+}
+
 function isAboutPod(line: TraceLine, prefix: string): boolean {
   return line.object?.kind === "Pod" && line.object.name.startsWith(prefix);
 }

@@ -1,5 +1,6 @@
 // The learner's two scripts each add five keys ("signatures") to the ConfigMap `board`, concurrently.
 import { type Fault, objectAt, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { observe, show } from "../../../authoring/steps.ts";
 import { atTheEnd, checksFor } from "../../../checks/temporal.ts";
 import { advanceWhen, exec, open } from "../../../checks/unrecorded.ts";
@@ -55,6 +56,7 @@ export const code: LabCode = {
   },
   runs: RUNS,
   diagnoses: [
+    ...WRITERS.map((name) => failedCommand(`node ${name}.ts`, ["nothing-lost"])),
     { reason: "nothing-lost/given-up", checks: ["nothing-lost"], fits: ({ world }) => usesServerSideApply(world) },
   ],
 };

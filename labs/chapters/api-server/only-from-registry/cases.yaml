@@ -151,6 +151,7 @@ wrong:
         -    - expression: variables.images.all(i, i.startsWith('registry.local/') || i in variables.before)
         +    - expression: variables.images.all(i, i == 'registry.local' || i in variables.before)
     fails: good
+    message: command-failed
   all-but-dev:
     says: restricts every namespace except dev
     edits:

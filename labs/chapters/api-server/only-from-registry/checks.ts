@@ -1,4 +1,5 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { exec } from "../../../checks/fork.ts";
 import { APPLY_STARTER, observe, SCENARIO, show } from "../../../authoring/steps.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
@@ -59,6 +60,7 @@ export const code: LabCode = {
   },
   runs: RUNS,
   diagnoses: [
+    failedCommand("kubectl apply -f good.yaml", ["good"]),
     {
       reason: "foreign/unbound",
       checks: REJECTION_CHECKS,
@@ -73,7 +75,8 @@ export const code: LabCode = {
     {
       reason: "foreign/anywhere",
       checks: ["foreign"],
-      fits: ({ world }, { reason }) => reason === "foreign" && podIn(world, "prod", "sneaky") === undefined,
+      fits: ({ world }, { reason }) =>
+        reason === "foreign" && tryCreate(world, trialPod({ namespace: "prod", images: ["nginx"] })).exitCode !== 0,
     },
   ],
 };

@@ -63,3 +63,4 @@ checks:
   - { id: foreign, points: 2, code: true }
   - { id: sneaky, points: 2, code: true }
   - { id: changed, points: 2, code: true }
+prerequisites: { old: [good], sneaky: ["foreign:foreign"], changed: [good, "foreign:foreign"] }

@@ -130,7 +130,7 @@ wrong:
         -      api.delete(pods + "/" + actual[0].metadata.name);
         +      api.delete(pods + "/" + "stray-4");
     fails: shrinks
-    message: replaces/failed
+    message: command-failed
   remembers:
     says: reads the ConfigMap once
     edits:

@@ -1,5 +1,6 @@
 // The learner's controller must keep as many `herd` Pods as the ConfigMap `herd` specifies.
 import type { World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { advanceWhen, exec } from "../../../checks/fork.ts";
 import { observe, SCENARIO } from "../../../authoring/steps.ts";
 import { atMoment, atTheEnd } from "../../../checks/temporal.ts";
@@ -86,11 +87,7 @@ export const code: LabCode = {
       misconception: "controllers/loop-ends-when-equal",
       fits: (evidence) => controllerExitOf(evidence)?.facts?.["exitCode"] === 0,
     },
-    {
-      reason: "replaces/failed",
-      checks: ["replaces", "grows", "shrinks"],
-      fits: (evidence) => controllerExitOf(evidence) !== undefined,
-    },
+    failedCommand("node controller.ts", ["replaces", "grows", "shrinks"]),
   ],
 };
 

@@ -18,6 +18,20 @@ right:
         +  revisionHistoryLimit: 10
 
 wrong:
+  no-containers:
+    says: leaves out the containers, and not only the image
+    files:
+      web.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          template:
+            metadata:
+              labels: { tier: front }
+    fails: labelled
+    message: command-failed
   replicas-kube-controller-manager:
     says: replicas belongs to kube-controller-manager
     answers: { owners/replicas/owner: kube-controller-manager }

@@ -1,4 +1,5 @@
 import { objectAt, type TraceLine, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { observe, observeEach, show } from "../../../authoring/steps.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import { areReady, podsOf } from "../../../checks/pod-lines.ts";
@@ -55,6 +56,8 @@ export const code: LabCode = {
     "image-kept": atTheEnd(imageKept),
   },
   runs: RUNS,
+  // The checks' own messages are about conflicts.
+  diagnoses: [failedCommand(APPLY, ["labelled", "applies-twice"], /^(?!.*conflict)./)],
 };
 
 interface DeploymentObject {

@@ -41,7 +41,7 @@ wrong:
     answers: { alone: pods }
     fails: alone
     message: alone/pods
-  creates-always: { says: creates on every call, from: start, fails: follows, message: follows/ended }
+  creates-always: { says: creates on every call, from: start, fails: follows, message: command-failed }
   once:
     says: looks once
     edits:

@@ -1,5 +1,6 @@
 // The learner's operator must reconcile each Website object into a Deployment and report its status.
 import { objectAt, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { observe, show } from "../../../authoring/steps.ts";
 import { atMoment, atTheEnd } from "../../../checks/temporal.ts";
 import { tryCreate } from "../../../checks/admission-trials.ts";
@@ -79,6 +80,7 @@ export const code: LabCode = {
       checks: ["follows", "repairs", "reports", "runs-on"],
       fits: ({ lines }) => lines.some(({ reason }) => reason === "ProgramStopped"),
     },
+    failedCommand(RUN_OPERATOR, ["creates", "follows", "repairs", "reports", "runs-on"]),
     {
       reason: "follows/ended",
       checks: ["follows", "repairs", "reports"],

@@ -106,6 +106,7 @@ wrong:
         -                size:
         -                  type: integer
     fails: keeps
+    message: command-failed
   anything:
     says: a schema that takes everything
     edits:

@@ -1,4 +1,5 @@
 import { objectAt, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { exec } from "../../../checks/fork.ts";
 import { applyFile, observe } from "../../../authoring/steps.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
@@ -73,16 +74,17 @@ export const code: LabCode = {
     applyErrorDiagnosis("established/old", /v1beta1/, "crds/old-versions-stay"),
     applyErrorDiagnosis("established/top", /preserveUnknownFields/),
     applyErrorDiagnosis("established/name", /must be spec\.names\.plural/, "crds/any-name-will-do"),
+    failedCommand(APPLY, ["established"]),
+    failedCommand("kubectl apply -f good.yaml", ["keeps"]),
   ],
 };
 
 /** Matches kubectl's error when it applies the learner's file. */
 function applyErrorDiagnosis(reason: string, pattern: RegExp, misconception?: string): Diagnosis {
   return {
+    ...failedCommand(APPLY, ["established"], pattern),
     reason,
-    checks: ["established"],
     ...(misconception === undefined ? {} : { misconception }),
-    fits: ({ before }) => pattern.test(exec(before, APPLY).stderr),
   };
 }
 

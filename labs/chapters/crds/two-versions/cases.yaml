@@ -112,6 +112,7 @@ wrong:
       crd.yaml: |
         -                volume: { type: integer }
     fails: new-field
+    message: command-failed
 
 standard: []
 

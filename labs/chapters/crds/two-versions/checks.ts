@@ -1,4 +1,5 @@
 import { objectAt, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { exec } from "../../../checks/fork.ts";
 import { applyFile, observe } from "../../../authoring/steps.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
@@ -63,6 +64,8 @@ export const code = (start: StartFiles): LabCode => ({
   diagnoses: [
     applyErrorDiagnosis("storage/two", /exactly one version/, "crds/every-version-is-stored"),
     applyErrorDiagnosis("storage/dropped", /must remain in spec\.versions/),
+    failedCommand(APPLY, ["storage"]),
+    failedCommand("kubectl apply -f east.yaml", ["new-field"]),
     {
       reason: "old-clients/not-served",
       checks: ["old-clients"],
@@ -73,10 +76,9 @@ export const code = (start: StartFiles): LabCode => ({
 
 function applyErrorDiagnosis(reason: string, pattern: RegExp, misconception?: string): Diagnosis {
   return {
+    ...failedCommand(APPLY, ["storage"], pattern),
     reason,
-    checks: ["storage"],
     ...(misconception === undefined ? {} : { misconception }),
-    fits: ({ before }) => pattern.test(exec(before, APPLY).stderr),
   };
 }
 

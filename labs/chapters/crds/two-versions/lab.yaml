@@ -35,7 +35,7 @@ checks:
   - { id: storage, points: 2, code: true }
   - { id: new-field, points: 2, code: true }
   - { id: old-clients, points: 3, guard: true, critical: true, code: true }
-prerequisites: { new-field: [storage:storage/two, storage:storage/dropped] }
+prerequisites: { new-field: [storage] }
 
 replies:
   harms: [old-clients, old-clients/update, old-clients/not-served]

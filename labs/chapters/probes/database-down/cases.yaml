@@ -43,6 +43,22 @@ right:
         +            failureThreshold: 3
 
 wrong:
+  unknown-liveness-path:
+    says: gives the liveness probe a path that the application does not serve
+    edits:
+      api.yaml: |
+        -            httpGet: { path: /livez, port: 8080 }
+        +            httpGet: { path: /live, port: 8080 }
+    fails: no-restarts
+    message: false-alarm
+  unknown-readiness-path:
+    says: gives the readiness probe a path that the application does not serve
+    edits:
+      api.yaml: |
+        -            httpGet: { path: /ready, port: 8080 }
+        +            httpGet: { path: /readyz, port: 8080 }
+    fails: errors-end
+    message: never-ready
   longer-timeout:
     says: a longer timeout on the same liveness probe
     from: start

@@ -2,7 +2,7 @@ import { type Fault, type TraceLine, trafficOf, view, type World } from "@workbo
 import { observe, SCENARIO, SHOW_PODS } from "../../../authoring/steps.ts";
 import { readerOf } from "../../../checks/objects.ts";
 import { behavior } from "../../../checks/temporal.ts";
-import { areReady, areRunning, killsIn, podNamesOf, startsIn } from "../../../checks/pod-lines.ts";
+import { areReady, areRunning, killsIn, probeErrorOf, podNamesOf, startsIn } from "../../../checks/pod-lines.ts";
 import { maxDetectionSeconds, probesOf } from "../../../checks/probe-settings.ts";
 import { sameApps } from "../../../checks/same-app.ts";
 import type { ApiRule, Drawn, Evaluator, Evidence, Failure, Judgement } from "../../../model/lab.ts";
@@ -140,8 +140,11 @@ function killedByOutage(evidence: Evidence): Failure | undefined {
   const kill = killsIn(evidence.lines, "api-").find(({ line }) => line.at - evidence.forkedAt < hang);
   if (kill === undefined) return undefined;
   const afterSeconds = Math.floor((kill.line.at - evidence.forkedAt - down) / 1000);
-  const facts = { ...probeFacts(evidence), pod: kill.pod, afterSeconds };
-  return { kind: "failed", reason: "no-restarts", facts, at: kill.line.at, object: `pod/${kill.pod}` };
+  const error = probeErrorOf(evidence.lines, kill);
+  const facts = { ...probeFacts(evidence), pod: kill.pod, afterSeconds, error };
+  // The application reports the outage with 503, so a probe with another error does not fit the application.
+  const reason = error.includes("503") ? "no-restarts" : "false-alarm";
+  return { kind: "failed", reason, facts, at: kill.line.at, object: `pod/${kill.pod}` };
 }
 
 function checkEndpointsRemoved(evidence: Evidence): Judgement {

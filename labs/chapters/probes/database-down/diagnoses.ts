@@ -1,5 +1,5 @@
 import { type Probes, probesOf } from "../../../checks/probe-settings.ts";
-import { hasProbeError, killsIn } from "../../../checks/pod-lines.ts";
+import { countReadyPods, hasProbeError, killsIn, podsOf } from "../../../checks/pod-lines.ts";
 import type { Diagnosis, Evidence } from "../../../model/lab.ts";
 
 /** The misconception behind each reason that has one. */
@@ -37,6 +37,11 @@ export const diagnoses: readonly Diagnosis[] = [
   ),
   probeDiagnosis("no-readiness", "withheld", ({ readiness }) => readiness === undefined),
   probeDiagnosis("restart-delays-return", "errors-end", (_, { lines }) => killsIn(lines, "api-").length > 0),
+  probeDiagnosis(
+    "never-ready",
+    "errors-end",
+    (_, { before }) => podsOf(before, "api").length > countReadyPods(before, "api"),
+  ),
   probeDiagnosis(
     "slow-return",
     "errors-end",

@@ -95,7 +95,7 @@ wrong:
         -            tcpSocket: { port: 9000 }
         +            httpGet: { path: /, port: 9000 }
     fails: queue
-    message: queue/false-alarm
+    message: false-alarm
   file-exists:
     needsRun: true
     says: the batch probe asks only whether the heartbeat file exists
@@ -118,7 +118,7 @@ wrong:
         +            periodSeconds: 1
         +            failureThreshold: 1
     fails: batch
-    message: batch/false-alarm
+    message: false-alarm
   readiness-instead:
     says: readiness instead of liveness for the HTTP app
     edits:
@@ -136,7 +136,7 @@ wrong:
         -            grpc: { port: 50051 }
         +            grpc: { port: 8080 }
     fails: rpc
-    message: rpc/false-alarm
+    message: false-alarm
   no-probe-for-batch:
     move: half-repair
     says: no probe for the app without a port
@@ -180,7 +180,7 @@ wrong:
         +            httpGet: { path: /health-check, port: 8080 }
         +            initialDelaySeconds: 65
     fails: web
-    message: web/false-alarm
+    message: false-alarm
     needsRun: true
   never-ready:
     edits:

@@ -2,7 +2,15 @@ import { type Fault, trace, type World } from "@workbook/engine";
 import { podAt } from "../../../authoring/small-world.ts";
 import { applyFile, observe, show } from "../../../authoring/steps.ts";
 import { behavior, checksFor } from "../../../checks/temporal.ts";
-import { areReady, areRunning, hasProbeError, killsIn, podNamesOf } from "../../../checks/pod-lines.ts";
+import {
+  areReady,
+  areRunning,
+  hasProbeError,
+  killsIn,
+  probeErrorOf,
+  type ProbeKill,
+  podNamesOf,
+} from "../../../checks/pod-lines.ts";
 import { maxDetectionSeconds, probesOf } from "../../../checks/probe-settings.ts";
 import { memoizeByWorld } from "../../../checks/network/pings.ts";
 import { advance } from "../../../checks/unrecorded.ts";
@@ -119,8 +127,7 @@ function judgeDetection(evidence: Evidence, app: App): Judgement {
   const kills = killsIn(evidence.lines, `${app}-`);
   const expectedKill = kills.find(({ line }) => line.at >= faultyAt);
   const strayKill = kills.find((kill) => kill !== expectedKill);
-  if (strayKill !== undefined)
-    return falseAlarm(evidence, app, { at: strayKill.line.at, probe: strayKill.probe, pod: strayKill.pod });
+  if (strayKill !== undefined) return falseAlarm(evidence.lines, strayKill);
   const { now } = evidence.world.simulation;
   const end = expectedKill?.line.at ?? now;
   if (end - faultyAt > DETECTION_MILLIS) return undetectedFaultFailure(evidence, app, faultyAt + DETECTION_MILLIS);
@@ -142,17 +149,13 @@ const withoutFaults = memoizeByWorld((world) => advance(world, { for: HEALTHY_MI
 function judgeWhileHealthy(evidence: Evidence, app: App): Judgement {
   const world = withoutFaults(evidence.before);
   const [kill] = killsIn(trace(world), `${app}-`);
-  if (kill !== undefined) return falseAlarm(evidence, app, { ...kill, at: kill.line.at });
+  if (kill !== undefined) return falseAlarm(trace(world), kill);
   return areReady(world, app, 1) ? { kind: "passed" } : { kind: "failed", reason: "unready", facts: { app } };
 }
 
-function falseAlarm(
-  evidence: Evidence,
-  app: App,
-  kill: { readonly at: number; readonly probe: string; readonly pod: string },
-): Failure {
-  const facts = { afterSeconds: Math.floor((kill.at - evidence.forkedAt) / 1000), probe: kill.probe };
-  return { kind: "failed", reason: `${app}/false-alarm`, facts, at: kill.at, object: `pod/${kill.pod}` };
+function falseAlarm(lines: Evidence["lines"], kill: ProbeKill): Failure {
+  const facts = { error: probeErrorOf(lines, kill) };
+  return { kind: "failed", reason: "false-alarm", facts, at: kill.line.at, object: `pod/${kill.pod}` };
 }
 
 function undetectedFaultFailure(evidence: Evidence, app: App, at: number): Failure {

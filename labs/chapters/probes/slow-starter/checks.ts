@@ -2,7 +2,14 @@ import type { Fault } from "@workbook/engine";
 import { observe, SHOW_PODS } from "../../../authoring/steps.ts";
 import { readerOf } from "../../../checks/objects.ts";
 import { behavior, never } from "../../../checks/temporal.ts";
-import { areRunning, killsIn, podNamesOf, probeResultChangesIn, startsIn } from "../../../checks/pod-lines.ts";
+import {
+  areRunning,
+  killsIn,
+  probeErrorOf,
+  podNamesOf,
+  probeResultChangesIn,
+  startsIn,
+} from "../../../checks/pod-lines.ts";
 import { maxDetectionSeconds, probesOf } from "../../../checks/probe-settings.ts";
 import { sameApps } from "../../../checks/same-app.ts";
 import type { Drawn, Evidence, Failure, Judgement } from "../../../model/lab.ts";
@@ -106,6 +113,7 @@ function killedWhileStarting(evidence: Evidence): Failure | undefined {
     facts: {
       ...probeFacts(evidence),
       probe: strayKill.probe,
+      error: probeErrorOf(lines, strayKill),
       needsSeconds: drawn[isFirst ? "startSeconds" : "secondStartSeconds"] ?? 0,
       afterSeconds: Math.floor((strayKill.line.at - startedAt + 500) / 1000),
     },

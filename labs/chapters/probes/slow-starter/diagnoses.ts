@@ -2,6 +2,9 @@ import { type Probes, probesOf } from "../../../checks/probe-settings.ts";
 import { hasProbeError } from "../../../checks/pod-lines.ts";
 import type { Diagnosis, Evidence, Failure } from "../../../model/lab.ts";
 
+/** By this time after its start has ended, the application has certainly answered a probe that fits it. */
+const LISTENS_SECONDS = 2;
+
 type ProbePredicate = (probes: Probes, failure: Failure) => boolean;
 
 function startupDiagnosis(reason: string, misconception: string | undefined, fits: ProbePredicate): Diagnosis {
@@ -33,6 +36,11 @@ function probeDiagnosis(
 
 /** The first diagnosis that fits selects the failure message. */
 export const diagnoses: readonly Diagnosis[] = [
+  startupDiagnosis(
+    "false-alarm",
+    undefined,
+    (_, { facts }) => Number(facts["afterSeconds"]) > Number(facts["needsSeconds"]) + LISTENS_SECONDS,
+  ),
   startupDiagnosis("startup-once", "probes/startup-runs-once", ({ startup }) => startup?.failureThreshold === 1),
   startupDiagnosis(
     "budget-too-small",

@@ -47,6 +47,7 @@ checks:
   - { id: hang-replaced, points: 3, code: true }
   - { id: serves, code: true }
   - { id: same-app, guard: true, code: true }
+prerequisites: { hang-replaced: ["survives-start:false-alarm"], serves: ["survives-start:false-alarm"] }
 
 replies:
   harms: [no-liveness]

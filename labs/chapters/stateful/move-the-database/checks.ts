@@ -1,4 +1,5 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
+import { failedCommand } from "../../../checks/failed-command.ts";
 import { observe, stdoutIncludes, show } from "../../../authoring/steps.ts";
 import { exec, fork } from "../../../checks/fork.ts";
 import { atMoment, atTheEnd } from "../../../checks/temporal.ts";
@@ -101,6 +102,7 @@ export const code: LabCode = {
     }),
   },
   runs: RUNS,
+  diagnoses: [failedCommand("sh move.sh", ["moved"])],
 };
 
 function failed(reason: string, facts: Failure["facts"]): Failure {

@@ -57,7 +57,7 @@ messages:
     expected: good is accepted
     observed: "{observed}"
     happened: The Pod `good` was rejected, although its image is allowed.
-    next: Run `kubectl apply -f good.yaml` and read the error. Which field does your expression read that this Pod lacks?
+    next: Run `kubectl apply -f good.yaml` and read the error.
   test:
     expected: test in dev is accepted
     observed: "{observed}"
@@ -72,7 +72,7 @@ messages:
     expected: foreign is rejected
     observed: "{observed}"
     happened: "`prod` accepted a Pod with `docker.io/registry.local/web:1.0`."
-    next: Check that the binding names your policy, uses the action Deny and selects the namespace prod.
+    next: It accepts `nginx` too. Check that the binding names your policy and selects the namespace prod, and then check the policy's rules.
   sneaky:
     expected: sneaky is rejected
     observed: "{observed}"

@@ -41,12 +41,12 @@ messages:
     expected: "{desired} Pods"
     observed: "{actual} Pods 20 s after one was deleted"
     happened: After a deletion, the Pod count was {actual} instead of {desired}.
-    next: The script is still running, but reacts too late. What wakes it between rounds?
+    next: What wakes the script between rounds, and which Pods does it count?
   grows:
     expected: "{desired} Pods"
     observed: "{actual} Pods 20 s after the ConfigMap changed"
     happened: 20 s after the ConfigMap changed, the Pod count was {actual} instead of {desired}.
-    next: A watch on Pods does not report a change to the ConfigMap. When does your script next read it?
+    next: When does your script read the ConfigMap again, and what does it do with the number?
   shrinks:
     expected: "{desired} Pods"
     observed: "{actual} Pods 20 s after an extra Pod appeared"
@@ -57,11 +57,6 @@ messages:
     observed: it exited
     happened: The script had exited, so nothing corrected the number of Pods.
     next: Run `node controller.ts`. The prompt comes back, so what is left to notice a later change?
-  replaces/failed:
-    expected: a script that keeps running
-    observed: it exited with an error
-    happened: The script exited with an error.
-    next: Run `node controller.ts` in the terminal, and read the error.
   no-busy-loop:
     expected: at most {most} messages in the whole cluster
     observed: "{messages}"
@@ -71,7 +66,7 @@ messages:
     expected: every change is corrected within 20 seconds
     observed: after one change, the number of Pods did not reach {desired} in time
     happened: After one change, the Pod count did not reach {desired} within 20 s.
-    next: Correct the whole difference in each round, and wait less than 20 seconds between rounds.
+    next: Correct the whole difference in each round, upward or downward, and wait less than 20 seconds between rounds.
 story:
   begins: node controller.ts
   deleted: One of the Pods is deleted.

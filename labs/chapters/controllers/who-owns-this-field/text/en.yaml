@@ -78,7 +78,7 @@ messages:
     expected: "tier: front among the labels of the Pod template"
     observed: "{labels}"
     happened: "The stored Pod template has no label `tier: front`."
-    next: Add the label under spec.template.metadata.labels. If it is already there, resolve the conflicts first, because a rejected apply stores nothing.
+    next: Add the label under spec.template.metadata.labels. If it is already there, make the apply succeed first, because a rejected apply stores nothing.
   applies-twice:
     expected: both applies succeed
     observed: the first apply was rejected

@@ -72,7 +72,7 @@ messages:
     expected: an operator that keeps running
     observed: it exited
     happened: The operator exited before its work was done.
-    next: Run `node operator.ts`, and read the error that ends its second pass.
+    next: It printed no error. What ends its loop?
   repairs:
     expected: "{wish} replicas, matching the Website"
     observed: "{replicas} after a manual change"
@@ -87,12 +87,12 @@ messages:
     expected: no Deployment blog after the Website is deleted
     observed: it still exists
     happened: The Website `blog` was deleted, but its Deployment stayed.
-    next: Look at the metadata in `kubectl get deployment blog -o yaml`. How would the garbage collector know whose it is?
+    next: Run the operator, then look at the metadata in `kubectl get deployment blog -o yaml`. How would the garbage collector know whose it is?
   runs-on:
     expected: two instances that keep running
     observed: one exited after {seconds} s
     happened: An instance of the operator exited {seconds} s into the test.
-    next: Start the operator twice, and read the error. Which call fails when the other instance was faster?
+    next: It printed no error. What ends its loop?
   no-busy-loop:
     expected: at most {most} messages in a minute
     observed: "{messages}"

@@ -48,12 +48,12 @@ messages:
   established:
     expected: an established CRD
     observed: none
-    happened: The API server did not accept the CRD.
-    next: Run `kubectl apply -f crd.yaml` and fix the field named in the error.
+    happened: No CRD named `mycustomresources.samples.example.com` is established.
+    next: Apply the file, then compare `kubectl get crds` with that name.
   established/flat:
     expected: an established CRD
-    observed: the YAML structure is invalid
-    happened: The file does not have the structure of a CRD.
+    observed: "{error}"
+    happened: "The file does not have the structure of a CRD: {error}"
     next: Indent the fields of `metadata`, `spec`, `versions` and `names` under their parents.
   established/both:
     expected: an established CRD
@@ -88,13 +88,13 @@ messages:
   short-name:
     expected: a list of objects
     observed: "{words}"
-    happened: "`kubectl get mcr` failed."
-    next: kubectl does not recognize mcr. Make sure that the CRD is accepted and lists it under names.shortNames.
+    happened: "`kubectl get mcr` failed: {words}"
+    next: Check that the CRD lists mcr under names.shortNames, and that its version is served.
   keeps:
     expected: the object good with spec.size 3
-    observed: no such object
+    observed: it was not stored with that size
     happened: The object `good` was not stored with its size.
-    next: Run `kubectl apply -f good.yaml` and read the error. The schema must list spec, and size within it.
+    next: The schema must list spec, and size within it.
   refuses:
     expected: an error for the size “many”
     observed: no validation error

@@ -59,7 +59,7 @@ messages:
     expected: v1 as the storage version
     observed: "{stored}"
     happened: New Tanks are not stored as `v1`.
-    next: Check `storage` under each version, and whether `kubectl apply -f crd.yaml` succeeds.
+    next: Check `storage` under each version.
   storage/two:
     expected: v1 as the storage version
     observed: "the CRD was rejected: two versions have storage: true"
@@ -74,7 +74,7 @@ messages:
     expected: east, with volume 40
     observed: no such object, or no volume
     happened: "The Tank `east` could not be read back with `volume: 40`."
-    next: Check that v1 is served and that its schema lists volume. `kubectl apply -f east.yaml` shows the error.
+    next: Check that the schema of v1 lists volume under spec.
   old-clients:
     expected: three Tanks with litres
     observed: litres is missing from {tank}

@@ -88,6 +88,11 @@ messages:
     observed: the last error came after {lateSeconds} s
     happened: Requests kept failing for {lateSeconds} s after the database returned.
     next: Compare the readiness probe's `successThreshold` × `periodSeconds` with the 10 seconds.
+  never-ready:
+    expected: ready Pods while the database is up
+    observed: some were not ready even before the outage
+    happened: Some Pods were not ready even before the outage.
+    next: Read the errors of the probes in `kubectl get events --field-selector reason=Unhealthy`, and check their delays.
   slow-return:
     expected: no errors later than 10 s after the database returns
     observed: the last error came after {lateSeconds} s, and readiness needs up to {returnSeconds} s

@@ -77,11 +77,6 @@ messages:
     expected: web is killed within 60 s of its fault
     observed: the probe kept succeeding
     next: Does your probe test something that stops working when this application fails?
-  web/false-alarm:
-    expected: web keeps running while it is healthy
-    observed: its {probe} probe killed it after {afterSeconds} s
-    happened: "`web` was healthy, but a probe got it killed after {afterSeconds} s."
-    next: The probe failed against a healthy application. Read its error in `kubectl describe pod`, then check the path, port and timeout.
   queue:
     expected: queue is killed within 60 s of its fault, and at no other time
     observed: 60 s after the fault nothing had happened
@@ -99,11 +94,6 @@ messages:
     expected: queue is killed within 60 s of its fault
     observed: the probe kept succeeding
     next: Does your probe test something that stops working when this application fails?
-  queue/false-alarm:
-    expected: queue keeps running while it is healthy
-    observed: its {probe} probe killed it after {afterSeconds} s
-    happened: "`queue` was healthy, but a probe got it killed after {afterSeconds} s."
-    next: Read the probe's error in `kubectl describe pod`, and check its protocol and port.
   rpc:
     expected: rpc is killed within 60 s of its fault, and at no other time
     observed: 60 s after the fault nothing had happened
@@ -121,11 +111,6 @@ messages:
     expected: rpc is killed within 60 s of its fault
     observed: the probe kept succeeding
     next: Does your probe test something that stops working when this application fails?
-  rpc/false-alarm:
-    expected: rpc keeps running while it is healthy
-    observed: its {probe} probe killed it after {afterSeconds} s
-    happened: "`rpc` was healthy, but a probe got it killed after {afterSeconds} s."
-    next: Read the probe's error in `kubectl describe pod`, and check its protocol and port.
   batch:
     expected: batch is killed within 60 s of its fault, and at no other time
     observed: 60 s after the fault nothing had happened
@@ -143,11 +128,6 @@ messages:
     expected: batch is killed within 60 s of its fault
     observed: the probe kept succeeding
     next: Run `ls -l /tmp/heartbeat` in the container twice, some seconds apart. What would stop changing if the worker hung, and what would not?
-  batch/false-alarm:
-    expected: batch keeps running while it is healthy
-    observed: its {probe} probe killed it after {afterSeconds} s
-    happened: "`batch` was healthy, but a probe got it killed after {afterSeconds} s."
-    next: Read the probe's error in `kubectl describe pod`. The file does not exist at first, and then changes only every 5 seconds.
   same-apps:
     expected: Deployments web, queue, rpc and batch with their images, arguments and environment
     observed: "{what}"
@@ -167,7 +147,7 @@ messages:
   unready:
     expected: "{app} is ready while it is healthy"
     observed: it did not become ready
-    next: Read the error of its readiness or startup probe in `kubectl describe pod`.
+    next: Read the error of its readiness or startup probe in `kubectl get events --field-selector reason=Unhealthy`.
 phrases:
   on-port: "{mechanism} on port {port}"
 story:

@@ -62,7 +62,7 @@ messages:
     expected: all {tries} connections reach the new database
     observed: none succeeds after the old machine is shut down
     happened: After the old machine shut down, every connection failed.
-    next: The Service does not lead to the new Pod. Run `sh move.sh` and check `kubectl get endpointslices`, then add the missing step to the script.
+    next: Run `sh move.sh`, then `kubectl get endpointslices`. Does one of them list the new Pod's address and port?
   moved/half:
     expected: all {tries} connections reach the new database
     observed: "{reached} of {tries}"
