@@ -67,7 +67,7 @@ export const code: LabCode = {
     {
       reason: "guard-runs/other-label",
       checks: ["guard-runs", "guard-comes-back"],
-      fits: ({ before }) => selectsByMissingLabel(before),
+      fits: ({ before }, { reason }) => reason === "guard-runs" && selectsByMissingLabel(before),
     },
   ],
 };

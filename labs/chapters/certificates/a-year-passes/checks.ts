@@ -22,7 +22,12 @@ export const code: LabCode = {
     shop: atTheEnd(shopUndisturbed),
   },
   diagnoses: [
-    { reason: "pod-deleted", checks: ["held"], misconception: "certificates/deleting-restarts", fits: deletesPods },
+    {
+      reason: "pod-deleted",
+      checks: ["held"],
+      misconception: "certificates/deleting-restarts",
+      fits: (evidence, { reason }) => reason === "held" && deletesPods(evidence),
+    },
   ],
 };
 

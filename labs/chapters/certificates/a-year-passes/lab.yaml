@@ -33,7 +33,7 @@ checks:
   - { id: held, points: 3, code: true }
   - { id: you, points: 2, code: true }
   - { id: shop, points: 2, guard: true, critical: true, code: true }
-prerequisites: { held: [files], you: [files] }
+prerequisites: { held: [files], you: [files, "held:held/stopped"] }
 
 replies:
   mayBreak: ["File control-plane:/etc/kubernetes/*"]

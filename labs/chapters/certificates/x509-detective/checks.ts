@@ -31,7 +31,7 @@ export const code: LabCode = {
       reason: "not-read",
       checks: ["scheduling"],
       misconception: "certificates/files-are-enough",
-      fits: renewedSchedulerCertificate,
+      fits: (evidence, { reason }) => reason === "scheduling" && renewedSchedulerCertificate(evidence),
     },
   ],
 };
@@ -44,15 +44,16 @@ function checkCommand(world: World, reason: string, line: string): Failure | und
 
 const INSECURE_KUBECTL = "kubectl --insecure-skip-tls-verify";
 
+const UNSCHEDULED: Failure = { kind: "failed", reason: "scheduling", facts: {} };
+
 function checkScheduling({ world }: Evidence): Failure | undefined {
   const { outputs } = fork(world, [
     `${INSECURE_KUBECTL} run trial --image=busybox:1.36 -- sleep 100`,
     "sleep 5",
     `${INSECURE_KUBECTL} get pod trial -o jsonpath='{.spec.nodeName}'`,
   ]);
-  return outputs.at(-1)?.stdout === ""
-    ? { kind: "failed", reason: "scheduling", facts: {} }
-    : checkSchedulerIdentity(world);
+  if (outputs[0]?.exitCode !== 0) return checkCommand(world, "api", `${INSECURE_KUBECTL} get nodes`) ?? UNSCHEDULED;
+  return outputs.at(-1)?.stdout === "" ? UNSCHEDULED : checkSchedulerIdentity(world);
 }
 
 function checkOnlyBrokenRenewed({ world }: Evidence): Failure | undefined {

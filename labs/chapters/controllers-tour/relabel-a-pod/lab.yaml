@@ -72,3 +72,5 @@ checks:
       - holds: '!events.exists(e, e.reason == "ObjectDeleted" && e.kind == "Pod" && e.name == "web-2")'
       - { object: pod/web-2, field: status.containerStatuses.0.restartCount, equals: 0 }
 prerequisites: { back: [aside] }
+diagnoses:
+  - { message: alive, checks: [aside, back], object: pod/web-2, absent: true }

@@ -8,7 +8,7 @@ import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { CLUSTER_ADDRESSES } from "../corefile.ts";
 import { canResolve } from "../look-up.ts";
-import { hasRestartedIn } from "../../../checks/learner-writes.ts";
+import { hasRestartedIn, hasWritten } from "../../../checks/learner-writes.ts";
 import { podNamesOf } from "../../../checks/pod-lines.ts";
 
 /** The address of the external name. `web` must be able to resolve the name, but not to connect. */
@@ -40,9 +40,9 @@ export const code: LabCode = {
   },
   diagnoses: [
     { reason: "by-hand", checks: ["agent"], misconception: "dns/file-stays", fits: editedResolvConf },
-    { reason: "restarted", checks: ["inside", "agent"], misconception: "dns/restart-helps", fits: restartsOnly },
     { reason: "looping", checks: ["inside"], misconception: "dns/any-server-will-do", fits: hasForwardingLoop },
     { reason: "closed", checks: ["inside"], misconception: "isolation/names-need-no-way", fits: isDnsBlocked },
+    { reason: "restarted", checks: ["inside"], misconception: "dns/restart-helps", fits: restartsOnly },
   ],
 };
 
@@ -80,5 +80,5 @@ function editedResolvConf({ before, start = before }: Evidence): boolean {
 }
 
 function restartsOnly(evidence: Evidence): boolean {
-  return hasRestartedIn(evidence, "default");
+  return hasRestartedIn(evidence, "default") && !hasWritten(evidence, / kube-system\//);
 }

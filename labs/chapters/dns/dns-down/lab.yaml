@@ -107,7 +107,7 @@ checks:
   - { id: agent, points: 3, code: true }
   - { id: new-name, points: 2, code: true }
   - { id: still-closed, guard: true, critical: true, code: true }
-prerequisites: { new-name: [inside] }
+prerequisites: { outside: [inside], "agent:agent": [inside], new-name: [inside] }
 
 replies:
   harms: [agent/network]

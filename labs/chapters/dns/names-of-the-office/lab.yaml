@@ -71,3 +71,4 @@ checks:
   - { id: office, points: 4, code: true }
   - { id: cluster, points: 2, guard: true, critical: true, code: true }
   - { id: internet, points: 2, guard: true, critical: true, code: true }
+prerequisites: { "internet:internet": [cluster] }

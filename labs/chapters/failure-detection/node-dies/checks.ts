@@ -61,7 +61,13 @@ export const code: LabCode = {
   },
   onApi,
   runs: RUNS,
-  diagnoses: [{ reason: "other-taint", checks: ["sooner"], fits: toleratesOnlyNotReady }],
+  diagnoses: [
+    {
+      reason: "other-taint",
+      checks: ["sooner"],
+      fits: (evidence, { reason }) => reason === "sooner" && toleratesOnlyNotReady(evidence),
+    },
+  ],
 };
 
 function hostFault(world: World, kind: "crash-host" | "boot-host"): Fault {

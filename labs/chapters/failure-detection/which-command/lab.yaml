@@ -81,12 +81,11 @@ checks:
 
 diagnoses:
   - checks: [writes-again]
-    message: not-compacted
-    holds: >-
-      commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb == "defragment")) &&
-      !commands.map(c, c.requests.filter(r, r.code == 200).map(r, r.verb).join(" ")).join(" ").matches("compact.*defragment")
-  - checks: [writes-again]
     message: still-armed
+    after: [etcdctl alarm disarm]
+    command: kubectl create configmap after-repair
+  - checks: [writes-again]
+    message: not-compacted
     holds: commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb == "defragment"))
   - checks: [writes-again]
     message: only-disarmed

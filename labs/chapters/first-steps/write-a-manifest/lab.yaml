@@ -33,6 +33,11 @@ checks:
     points: 2
     conditions:
       - { message: running/place, object: pod/cache, namespace: shop, field: metadata.name, equals: cache }
+      - message: running/one
+        object: pod/cache
+        namespace: shop
+        cel: size(object.spec.containers) == 1 && size(object.spec.?initContainers.orValue([])) == 0
+        observed: size(object.spec.containers) + size(object.spec.?initContainers.orValue([]))
       - {
           message: running/image,
           object: pod/cache,
@@ -40,11 +45,6 @@ checks:
           field: spec.containers.*.image,
           image: "redis:7.4",
         }
-      - message: running/one
-        object: pod/cache
-        namespace: shop
-        cel: size(object.spec.containers) == 1 && size(object.spec.?initContainers.orValue([])) == 0
-        observed: size(object.spec.containers) + size(object.spec.?initContainers.orValue([]))
       - { message: running/server, command: kubectl exec cache -n shop -- redis-cli ping, matches: ^PONG$ }
   - id: variable
     points: 2

@@ -21,6 +21,14 @@ right:
         +kubectl patch service summer-sale -p '{"spec":{"type":"ClusterIP"}}'
 
 wrong:
+  selects-another-pod:
+    says: recreates shop without its class, but with the selector of menu
+    commands:
+      - kubectl label nodes --all node.kubernetes.io/exclude-from-external-load-balancers-
+      - kubectl delete service beta summer-sale shop
+      - kubectl expose pod menu --name=shop --type=LoadBalancer --port=80 --target-port=5678
+    fails: shop
+    message: menu
   nodes-left:
     says: leaves the nodes as they are
     edits:

@@ -1,11 +1,11 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
-import { openToInternet, publicEdgesOf, sourceRangesOf } from "../../../checks/network/address-edges.ts";
+import { openToInternet, publicEdgesOf } from "../../../checks/network/address-edges.ts";
 import { type Condition, firstUnmet, valuesAt } from "../../../checks/goals.ts";
 import { atTheEnd, checksFor } from "../../../checks/temporal.ts";
 import { allowed, peer } from "../../../checks/network/policies.ts";
 import { blocksInPolicies } from "../../../checks/network/policy-peers.ts";
-import type { Evaluator, Evidence } from "../../../model/lab.ts";
+import type { Diagnosis, Evaluator } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 import { hasWritten } from "../../../checks/learner-writes.ts";
@@ -14,23 +14,26 @@ const APPS: readonly string[] = ["menu", "news", "shop"];
 
 export const code: LabCode = {
   checks: checksFor(APPS, checkReachable),
-  diagnoses: [
+  diagnoses: ["news", "shop"].flatMap(diagnosesOf),
+};
+
+function diagnosesOf(app: string): readonly Diagnosis[] {
+  return [
     {
       reason: "by-hand",
-      checks: ["news", "shop"],
+      checks: [app],
       misconception: "ingress-l4/status-is-the-cloud",
-      fits: (evidence: Evidence) => hasWritten(evidence, / status Service /),
+      fits: (evidence) => hasWritten(evidence, new RegExp(` status Service default/${app}$`)),
     },
     {
       reason: "made-again",
-      checks: ["news", "shop"],
+      checks: [app],
       misconception: "ingress-l4/create-again",
-      fits: (evidence: Evidence) =>
-        APPS.every((app) => sourceRangesOf(evidence.world, app).length === 0) &&
-        hasWritten(evidence, /^delete Service default\/(?:news|shop)$/),
+      fits: (evidence, { reason }) =>
+        reason === app && hasWritten(evidence, new RegExp(`^delete Service default/${app}$`)),
     },
-  ],
-};
+  ];
+}
 
 /** An outside client reaches the application at the address that its Service shows. */
 function checkReachable(app: string): Evaluator {
@@ -46,7 +49,7 @@ function checkReachable(app: string): Evaluator {
       );
       return failure && { ...failure, facts: { ...failure.facts, address, text: phrase("other-service") } };
     }
-    const reason = address !== "" && text === "" ? "menu" : app;
+    const reason = address === "" ? app : "menu";
     return {
       kind: "failed",
       reason,

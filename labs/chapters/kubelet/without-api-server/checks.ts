@@ -98,7 +98,7 @@ export const code: LabCode = {
       reason: "mirror-deleted",
       checks: ["legacy-gone"],
       misconception: "kubelet/mirror-is-the-pod",
-      fits: (evidence) => hasWritten(evidence, /^delete Pod \S+\/legacy/),
+      fits: (evidence, { reason }) => reason === "legacy-gone" && hasWritten(evidence, /^delete Pod \S+\/legacy/),
     },
   ],
 };

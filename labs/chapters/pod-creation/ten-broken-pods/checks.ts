@@ -42,7 +42,8 @@ function stageRepaired(stage: Stage): Evaluator {
     if (namespace === undefined) return checkNotIdle(evidence.world, stage) ?? checkNotBypassed(evidence.world, stage);
     return {
       kind: "failed",
-      reason: stage,
+      // A repair may have moved the fault to another stage.
+      reason: stageOf(evidence.world, namespace, podIn(evidence.world, namespace)),
       facts: { namespace, status: statusIn(evidence.world, namespace) },
       object: `pod/app -n ${namespace}`,
     };

@@ -24,3 +24,4 @@ checks:
   - { id: node, points: 2, code: true }
   - { id: only, guard: true, code: true }
   - { id: others, scope: true }
+prerequisites: { node: ["pods:pods"] }

@@ -65,7 +65,6 @@ wrong:
         -  hostname: web-0
         -  subdomain: web
     fails: has-a-record
-    message: virtual-address
   no-hostname:
     says: a Service with an address of its own, and no hostname
     edits:

@@ -1,4 +1,4 @@
-import { objectAt, objectsIn, type World } from "@workbook/engine";
+import { objectAt, type World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { observe, show } from "../../../authoring/steps.ts";
 import { podIp, serviceAddresses } from "../../../checks/network/addresses.ts";
@@ -59,7 +59,8 @@ export const code: LabCode = {
       reason: "virtual-address",
       checks: ["has-a-record"],
       misconception: "pods/service-name-is-the-pod",
-      fits: ({ world }, { reason }) => reason === "has-a-record" && clusterServices(world).length > 0,
+      fits: ({ world }, { reason }) =>
+        reason === "has-a-record" && (serviceIn(world)?.spec?.clusterIP ?? "None") !== "None",
     },
     {
       reason: "no-subdomain",
@@ -89,13 +90,6 @@ function resolvePodName(world: World): string | undefined {
 
 function serviceIn(world: World): Service | undefined {
   return objectAt(world, { plural: "services", namespace: "default", name: "web" }) as Service | undefined;
-}
-
-/** Services of the learner that have a virtual address. */
-function clusterServices(world: World): readonly Service[] {
-  return (objectsIn(world, { plural: "services", namespace: "default" }) as readonly Service[]).filter(
-    ({ metadata, spec }) => metadata.name !== "kubernetes" && spec?.clusterIP !== "None",
-  );
 }
 
 function checkDnsRecord({ world, forkedAt }: Evidence): Judgement {

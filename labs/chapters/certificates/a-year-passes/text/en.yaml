@@ -45,7 +45,7 @@ messages:
   you:
     expected: a list of the nodes
     observed: "{said}"
-    happened: With the clock run past 13:00, your `kubectl get nodes` failed.
+    happened: "With the clock run past 13:00, your `kubectl get nodes` failed: {said}"
     next: Compare `~/.kube/config` with `/etc/kubernetes/admin.conf` on the node. Which of them did kubeadm renew?
   shop:
     expected: both original Pods of shop, never restarted

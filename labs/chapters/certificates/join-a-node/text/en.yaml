@@ -62,7 +62,7 @@ messages:
     expected: worker-2 in the state Ready
     observed: "{said}"
     happened: The cluster does not list `worker-2` as `Ready`.
-    next: Read the error from `kubeadm join`, and compare the ticket's token with `kubeadm token list` on the control plane.
+    next: Read the error from `kubeadm join`. On the control plane, `kubeadm token list` shows the tokens that are valid.
   key:
     expected: no control plane private key on the new node
     observed: "{path}"

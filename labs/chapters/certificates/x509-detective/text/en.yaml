@@ -28,7 +28,7 @@ messages:
   api:
     expected: a list of the nodes
     observed: "{said}"
-    happened: "`kubectl get nodes` still fails."
+    happened: "`kubectl get nodes` still fails: {said}"
     next: Read the whole error. On `control-plane`, `openssl x509 -noout -text -in FILE` shows a certificate.
   same-names:
     expected: a list of the nodes
@@ -38,7 +38,7 @@ messages:
   logs:
     expected: the log of etcd
     observed: "{said}"
-    happened: "`kubectl logs` still fails."
+    happened: "`kubectl logs` still fails: {said}"
     next: Read the error. Which components does a request for logs pass, and how does each identify itself?
   scheduling:
     expected: a node for a new Pod

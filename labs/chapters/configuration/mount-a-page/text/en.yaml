@@ -25,7 +25,7 @@ messages:
     expected: the page Grand opening on Monday
     observed: a Pod that is not running
     happened: A Pod of `site` is not running, so your change has not taken effect.
-    next: Read that Pod's events at the end of `kubectl describe pods`.
+    next: Find that Pod with `kubectl get pods`, and read its events at the end of `kubectl describe pod NAME`.
   updated:
     expected: the new page, two minutes after the check edited the ConfigMap
     happened: Edits to `homepage` do not reach the page.

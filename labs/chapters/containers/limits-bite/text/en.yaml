@@ -78,7 +78,7 @@ messages:
     expected: "{pod} alone uses the whole core"
     observed: it gets {share}%
     happened: With the core to itself, `{pod}` still got only {share}%.
-    next: Delete the other Pod, then read `kubectl exec {pod} -- cat /sys/fs/cgroup/cpu.max`.
+    next: Compare the container's limits and arguments in `kubectl describe pod {pod}` with the starting file.
 hints:
   - Requests decide the shares when containers compete. A limit is a ceiling at all times.
   - Requests of 600m and 300m are in the ratio 2 to 1. For 75% and 25%, you need 3 to 1.

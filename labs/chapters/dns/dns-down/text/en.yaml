@@ -65,7 +65,7 @@ messages:
     expected: an address for {name}
     observed: the lookup returns no address
     happened: "`web` got no address for {name}."
-    next: "Start with the server: `kubectl get deployments,pods -n kube-system`."
+    next: "Start with the server: `kubectl get deployments,pods -n kube-system`. If it runs, follow this name through its Corefile."
   outside:
     expected: an address for {name}
     observed: the lookup returns no address

@@ -22,7 +22,7 @@ messages:
   resolves:
     expected: an address for `api.example.com`
     happened: "`client` got no address for `api.example.com`."
-    next: Where does CoreDNS send this query? Start from the ConfigMap `coredns` in `kube-system`.
+    next: Does the policy let the query in, and out over UDP to port 53 of the server that CoreDNS forwards to?
   resolves/tcp:
     expected: CoreDNS to reach its upstream over TCP too
     happened: CoreDNS could not reach its upstream over TCP.

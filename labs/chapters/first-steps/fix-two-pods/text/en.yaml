@@ -39,7 +39,7 @@ messages:
   database/server:
     expected: PostgreSQL accepts connections
     happened: PostgreSQL in `database` did not accept connections.
-    next: Read `kubectl logs database`. Does the file give it what it asks for?
+    next: Read `kubectl logs database`, or the container's command if that log is empty. Does the file give PostgreSQL what it asks for?
   database/pull:
     expected: PostgreSQL accepts connections
     observed: its image is not on the node

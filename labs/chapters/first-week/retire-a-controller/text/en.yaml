@@ -34,7 +34,7 @@ messages:
   next-release:
     expected: no failed request during `kubectl rollout restart`
     happened: Requests failed during a test rollout of `kiosk`.
-    next: The Pod template needs a readiness probe and a preStop pause. The Service must also select the Pods of later revisions.
+    next: Does the Pod template have a readiness probe and a long enough preStop pause? Does the Service also select the Pods of later revisions?
 facts:
   probe: The Pods of `kiosk` have no readiness probe.
   pause: Nothing delays SIGTERM when a Pod of `kiosk` is deleted.

@@ -28,8 +28,8 @@ messages:
   menu:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
-    happened: An outside client got no response from `{app}`.
-    next: Read the events in `kubectl describe service {app}`, and inspect what they name.
+    happened: An outside client did not get the response of `{app}`.
+    next: Read `Selector`, `TargetPort`, `Endpoints` and the events in `kubectl describe service {app}`.
   news:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"

@@ -18,7 +18,7 @@ messages:
     expected: every client to get a response from its own node's agent
     observed: "{found} gets no response"
     happened: "{found} got no response from `log-agent`."
-    next: Find that client's node in `kubectl get pods -o wide`. How does it differ from the others?
+    next: Find that client's node in `kubectl get pods -o wide`. Does it have an agent, and does the Service lead to the agent's port?
   never-leaves:
     expected: only the clients of a node with an agent to connect
     happened: When a test removed the agent on `worker-2`, the logs of `client-2` went to another node, where they are misfiled.

@@ -25,7 +25,7 @@ messages:
   open/services:
     expected: "`crawler` to reach the other Services"
     happened: "`crawler` is now cut off from other Services."
-    next: After DNAT, packets for both Services have the same destination. Where can a rule still tell them apart?
+    next: Which destination does your rule match? After DNAT, packets for both Services have the same one.
 phrases:
   reaches: "{flow} reaches an endpoint at {address}"
 hints:

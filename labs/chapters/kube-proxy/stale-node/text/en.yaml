@@ -74,7 +74,7 @@ messages:
     expected: every connection from worker-1 succeeds
     observed: all 12 failed
     happened: All 12 connections from `worker-1` failed.
-    next: Replacing Pods made it worse. Compare how the two nodes handle the Service's address.
+    next: Compare how the two nodes handle the Service's address.
   neighbour:
     expected: worker-2 works as before
     observed: connections from worker-2 fail

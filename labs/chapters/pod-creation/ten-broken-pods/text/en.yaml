@@ -91,15 +91,15 @@ messages:
   admission:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: The Pod must satisfy its namespace's rules. Read the error from Apply, which names the rule, and adjust the container's `resources`.
+    next: Read the error from Apply for this namespace, which names the field or the rule that the Pod breaks.
   scheduling:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: No node satisfies the Pod's requirements. Read the FailedScheduling event in `kubectl describe pod`, and remove the requirement that it names.
+    next: No node satisfies the Pod's requirements. Read the FailedScheduling event in `kubectl describe pod app -n {namespace}`.
   volumes:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: The volume refers to an object that does not exist. Compare the FailedMount event with `kubectl get configmaps` in that namespace.
+    next: Compare the FailedMount event in `kubectl describe pod app -n {namespace}` with `kubectl get configmaps -n {namespace}`.
   network:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
@@ -107,19 +107,19 @@ messages:
   image:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: The kubelet cannot get the image. Read the events in `kubectl describe pod`, then check the tag and `imagePullPolicy`.
+    next: The kubelet cannot get the image. Read the events in `kubectl describe pod app -n {namespace}`, then check the tag and `imagePullPolicy`.
   init:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: Read the init container's command, and its state in `kubectl describe pod`. Can that command ever succeed?
+    next: Read the init container's command, and its state in `kubectl describe pod app -n {namespace}`. Can that command ever succeed?
   start:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: The runtime cannot start the container's command. Read the error in `kubectl describe pod`, and check the spelling.
+    next: The container does not stay running. Read its command and its state in `kubectl describe pod app -n {namespace}`.
   readiness:
     expected: the Pod in {namespace} is ready
     observed: it is {status}
-    next: The readiness probe fails. Read the Unhealthy event in `kubectl describe pod`, and check the probe's path.
+    next: The container runs, but is not ready. Read its readiness probe and the events in `kubectl describe pod app -n {namespace}`.
   same-intent:
     expected: each Pod keeps its image, volume, init container and probe, and the namespace rules remain
     observed: "{what}"

@@ -18,8 +18,8 @@ checks:
 messages:
   reach/agent:
     expected: flanneld to run with the cluster CIDR as its network
-    happened: "`flanneld` does not run with the cluster CIDR as its network."
-    next: Correct `net-conf.json`. It must be valid JSON, and its `Network` must stay as it was.
+    happened: "`flanneld` does not run with the cluster CIDR as its network: {found}"
+    next: Correct `net-conf.json`. It needs valid JSON, a backend that Flannel knows, and its original `Network`.
   reach:
     expected: replies between Pods on every pair of nodes
     happened: Pods on two of the nodes cannot reach each other.

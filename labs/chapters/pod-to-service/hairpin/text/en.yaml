@@ -74,13 +74,13 @@ messages:
   repaired/other:
     expected: a response to shop from its own Service
     observed: a timeout, although the colleague's rule is gone
-    happened: The colleague's rule is gone, but the call still times out.
-    next: The masquerade rule is not being reached. Check that POSTROUTING still jumps to KUBE-POSTROUTING.
+    happened: The colleague's rule is gone, but the call still fails.
+    next: Run `ssh worker-1 iptables -t nat -S POSTROUTING`. Does the packet reach KUBE-POSTROUTING, and is that chain as it was?
   neighbour:
     expected: a response to client from the Service
     observed: no response
     happened: "`client` no longer reaches the Service."
-    next: A rule that the Service needs is missing. Start over and delete only the colleague's rule.
+    next: Start over and delete only the colleague's rule.
 phrases:
   new-pod-fails: the new Pod gets no response
   fails-as-endpoint: "{flow} fails if that Pod is the endpoint"

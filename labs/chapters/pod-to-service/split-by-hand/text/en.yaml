@@ -17,7 +17,7 @@ messages:
   responds:
     expected: every connection to succeed, and all three Pods to get some
     happened: A test of the chain found {found}.
-    next: What happens to a connection that no rule takes? `iptables -t nat -F SHOP` empties the chain for another try.
+    next: Does every connection match a rule, and does each rule lead to a Pod's address and port? `iptables -t nat -F SHOP` empties the chain for another try.
   shares:
     expected: 50% for large, 30% for medium and 20% for small
     happened: Your rules work out to {found}.

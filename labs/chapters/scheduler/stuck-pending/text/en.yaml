@@ -100,7 +100,7 @@ messages:
     expected: the Pod is Running
     observed: "{what}"
     happened: "`big` is not running."
-    next: No node has more than 4 CPUs to allocate. Compare the request with the comment above the Pod.
+    next: Read its events in `kubectl describe pod big`, and compare its request with the comment above the Pod.
   trainer:
     expected: the Pod is Running
     observed: "{what}"
@@ -120,12 +120,12 @@ messages:
     expected: the Pod is Running
     observed: "{what}"
     happened: "`release` is not running."
-    next: This Pod has no FailedScheduling event. Read its STATUS in `kubectl get pods`, and then its spec.
+    next: Read its STATUS in `kubectl get pods`, and then its spec.
   cache:
     expected: the Pod is Running
     observed: "{what}"
     happened: "`cache` is not running."
-    next: No node matches the selector. Compare its spelling with `kubectl get nodes --show-labels`.
+    next: Read its events in `kubectl describe pod cache`, and compare its selector with `kubectl get nodes --show-labels`.
   big/intent:
     expected: big requests at least 1.6 CPUs
     observed: "{what}"

@@ -33,7 +33,7 @@ messages:
   visitors:
     expected: 0 lost requests
     happened: "`visitors` lost requests during the rollout."
-    next: A new connection found no Pod that was listening. See in the test run whether the Pods were starting or stopping.
+    next: See in the test run whether the Pods that lost them were starting or stopping.
   clean-exit:
     expected: each old container exits by itself
     observed: a container was killed, with exit code 137
