@@ -5,6 +5,8 @@ import { buildChapter, type ChapterSource } from "../../labs/format/build-chapte
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { Cases } from "../../labs/format/mistake.ts";
 import { chapterFiles, chapterIds, chapterSource, ROOT } from "../../src/lab-files/chapters.ts";
+import { labsIn } from "../../src/lab-files/page-tags.ts";
+import { readContents, readPages } from "../../src/tools/site-data/book.ts";
 
 export function labIds(): readonly string[] {
   return chapterIds()
@@ -21,6 +23,16 @@ export function loadLab(id: string): { readonly lab: Lab; readonly cases: Cases 
   const lab = labs.find((candidate) => candidate.id === id);
   if (lab === undefined) throw new Error(`${id} has no lab.yaml.`);
   return { lab, cases: casesOf(lab) };
+}
+
+/** Whether a chapter of the book's first three parts offers the lab. */
+export function isInFirstParts({ id }: Lab): boolean {
+  const chapters = readContents(ROOT)
+    .parts.slice(0, 3)
+    .flatMap((part) => part.chapters);
+  return readPages(ROOT)
+    .filter((page) => chapters.some((chapter) => chapter.id === page.id))
+    .some((page) => page.practice?.includes(id) === true || labsIn(page).some((lab) => lab.id === id));
 }
 
 export function isLastStage({ id, stage }: Lab): boolean {

@@ -27,12 +27,7 @@ export function offerProblems({ lab, prepared, begin, wholeStart }: TrialGrader,
     return report;
   };
   const start = withHomeFiles(wholeStart(), starterOf(lab).files);
-  const play = ({ files, commands }: Submission): World => {
-    let world = withHomeFiles(start, files);
-    for (const line of lab.takesCommands ? commands : handInFor(card, files)) world = exec(world, line).world;
-    while (world.shell?.inside !== undefined) world = exec(world, "exit").world;
-    return advance(world, PAUSE);
-  };
+  const play = (attempt: Submission): World => playAttempt(lab, start, attempt);
   const hasCovers =
     typeof lab.picture === "object" && looksIn(liveDrawing(lab, [start, play(starterOf(lab))])).length > 0;
   return steps.flatMap((step, index) => {
@@ -54,6 +49,15 @@ export function offerProblems({ lab, prepared, begin, wholeStart }: TrialGrader,
   });
 }
 
+/** The learner's cluster after an attempt, with the prompt back on the laptop. */
+export function playAttempt(lab: Lab, start: World, { files, commands }: Submission): World {
+  const lines = lab.takesCommands ? commands : handInFor(benchCard(lab, words, pointsOf(lab), labs), files);
+  let world = withHomeFiles(start, files);
+  for (const line of lines) world = exec(world, line).world;
+  while (world.shell?.inside !== undefined) world = exec(world, "exit").world;
+  return advance(world, PAUSE);
+}
+
 /** Stops early, because each test is a grade. */
 function takeFirst(attempts: readonly Submission[], isWanted: (attempt: Submission) => boolean, count: number) {
   const found: Submission[] = [];
@@ -71,7 +75,7 @@ function listAttempts({ solution }: Lab, { mistakes }: Cases): readonly Submissi
 }
 
 /** A step's command often fails, to show the symptom. These errors say that the command itself is wrong, or comes too early. */
-const MISDIRECTED =
+export const MISDIRECTED =
   /command not found|executable file not found|unknown (?:shorthand )?(?:flag|command)|syntax error|\(NotFound\)|have a resource type|container not found|^usage:/im;
 
 function commandProblems(before: World, command: string): readonly string[] {

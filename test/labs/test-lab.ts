@@ -35,7 +35,7 @@ import {
   untilRecorded,
   verdictsOn,
 } from "./known-answers.ts";
-import { loadLab } from "./load.ts";
+import { isInFirstParts, loadLab } from "./load.ts";
 import { expectRulesOnApi } from "./on-api.ts";
 import { tryPrinting } from "./printed-evidence.ts";
 import { readRecorded } from "./verdicts.ts";
@@ -92,6 +92,7 @@ export function testLab(id: string) {
         expect(verdictsOn(others(), grader), advice).toEqual(recorded);
       });
     }
+    testSuggestedCommands(() => grader, lab, cases);
     testOnApi(() => grader, lab, cases);
     if (playsLab(lab)) {
       if (lab.predictions.length > 0)
@@ -155,6 +156,12 @@ function distinctWork(answers: readonly KnownAnswer[]) {
 function testOnApi(grader: () => TrialGrader, lab: Lab, cases: Cases) {
   if (!gradesOnApi() || simulatedOnlyReason(lab) !== undefined) return;
   test("a real cluster accepts the right answers, and refuses the wrong ones", () => expectRulesOnApi(grader(), cases));
+}
+
+function testSuggestedCommands(grader: () => TrialGrader, lab: Lab, cases: Cases) {
+  if (!gradesKnownAnswers() || lab.level !== undefined || lab.stage !== undefined || !isInFirstParts(lab)) return;
+  test("each command that a reply suggests prints what the reply promises", async () =>
+    expect((await import("./suggested-commands.ts")).suggestionProblems(grader(), cases)).toEqual([]));
 }
 
 function testRightCommands(lab: Lab) {
