@@ -124,7 +124,7 @@ function onClient(context: EtcdStepContext, message: ToEtcd): void {
     case "lease-grant":
     case "lease-revoke":
     case "alarm":
-      return write(withHeartbeatsResumed(context), client, message);
+      return write(context, client, message);
     case "range":
     case "member-list":
     case "lease-list":

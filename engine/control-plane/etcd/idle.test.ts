@@ -49,3 +49,12 @@ test("heartbeats in closed form leave the same leaders in the same terms at the 
     expect(rested.steps).toBeLessThan(stepped.steps);
   }
 });
+
+test("a write that a follower refuses for its quota starts no election", () => {
+  const members = etcdMembers(3).map((place) => place.address);
+  let world = wait(etcdWorld(3, { seed: 1, settings: { quotaBytes: 1 } }), 5000);
+  const elections = history(world);
+  for (const [index, address] of [...members, ...members].entries())
+    world = wait(sendRequest(world, address, put(index + 1, "a", "b")), 5000);
+  expect(history(world)).toEqual(elections);
+});

@@ -1,6 +1,7 @@
 import type { Address } from "../../foundations/kernel/process.ts";
 import { type Proposal, propose, takeCommitted } from "./single-member.ts";
 import { type Effect } from "../../foundations/kernel/process.ts";
+import { resumeHeartbeats } from "./heartbeat.ts";
 import { minTtlSeconds, leaseExpiryTimer } from "./lease.ts";
 import { apply, NO_SPACE } from "./state-machine.ts";
 import type { Write } from "./messages.ts";
@@ -20,6 +21,8 @@ export function write(context: EtcdStepContext, client: Address, request: Write)
 /** Proposes a write without checking the quota. */
 export function proposeWrite(context: EtcdStepContext, client: Address, command: Write): void {
   const { consensus, settings, isDiskFull } = context.state;
+  // Only now, because a follower that woke for a write that it refuses would miss the idle leader's heartbeats.
+  if (consensus.kind === "group") resumeHeartbeats(context);
   if (consensus.kind !== "alone") return submit(context, client, command);
   if (isDiskFull) {
     const error = "failed to save Raft hard state and entries: no space left on device";
