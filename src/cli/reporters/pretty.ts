@@ -1,4 +1,4 @@
-import { saysTheSame } from "@workbook/labs";
+import { familyOf, saysTheSame } from "@workbook/labs";
 import { prettyPaper } from "./pretty-paper.ts";
 import { projectText, reportText, summaryText } from "../text.ts";
 import { classTable } from "./class-table.ts";
@@ -129,7 +129,8 @@ function prettyCheck(check: GradedCheck, before: readonly GradedCheck[], shell?:
   if (check.awaitsKey === true) return [`  ? ${check.title}  ${summaryText["state.awaiting"]()}`];
   if (check.passed) return [`  ✓ ${scored}`];
   const head = check.isBonus === true ? `  ○ ${scored}  ${reportText.bonus()}` : `  ✗ ${scored}`;
-  if (check.blockedBy !== undefined) return [head, `      ${check.observed}`];
+  // A blocked check has found nothing wrong.
+  if (check.blockedBy !== undefined) return [`  ○ ${scored}`, `      ${check.observed}`];
   const above = before.findLast(({ passed }) => !passed);
   if (above !== undefined && saysTheSame(above, check)) return [head, `      ${reportText.asAbove()}`];
   const object = check.object;
@@ -161,9 +162,10 @@ function storyLines(lab: GradedLab, program: string): readonly string[] {
 }
 
 function whereLine(lab: GradedLab): string {
-  return lab.cluster === undefined
-    ? `${schedulesLine(lab)} · ${reportText.digest({ digest: lab.digest })}`
-    : reportText.onRealCluster({ cluster: lab.cluster });
+  if (lab.cluster !== undefined) return reportText.onRealCluster({ cluster: lab.cluster });
+  const digest = reportText.digest({ digest: lab.digest });
+  // The seed of an incident's one schedule would be taken for the seed that drew it.
+  return familyOf(lab.id) === "incident" ? digest : `${schedulesLine(lab)} · ${digest}`;
 }
 
 function schedulesLine(lab: GradedLab): string {

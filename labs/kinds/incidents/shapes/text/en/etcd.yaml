@@ -29,7 +29,7 @@ task: |-
   etcdctl compact REVISION
   etcdctl defrag # only on the members that you ask, here by default all
   etcdctl alarm list # or disarm
-  ssh MACHINE systemctl status etcd # or start, stop, enable (start at boot)
+  ssh MACHINE systemctl status etcd # or start, stop, enable (at boot), enable --now (both)
   ssh MACHINE iptables -S # lists the rules, and -D CHAIN NUMBER deletes one
   ```
 
