@@ -39,6 +39,7 @@ const TOPOLOGY_OVERRIDES: Readonly<Record<string, Partial<Topology>>> = {
     outside: [
       { name: "database", ip: "10.244.0.80", ports: [5432] },
       { name: "second-database", ip: "10.245.0.80", ports: [5432] },
+      { name: "third-database", ip: "10.96.4.7", ports: [5432] },
     ],
   },
   packet: { addOns: ["ingress-controller"], loadBalancers: ["203.0.113.10"] },

@@ -9,7 +9,6 @@ test.each([
   ["pod-cidrs", {}, { blocks: 4, podsPerNode: 253, unassigned: 2 }],
   ["pod-cidrs", { prefix: 24, mask: 27 }, { blocks: 8, podsPerNode: 29, unassigned: 0 }],
   ["one-digit", {}, { lost: 1 }],
-  ["three-private-blocks", {}, { lost: 1, route: "10.244.0.0/24" }],
   ["one-digit", { address: "10.245.0.80" }, { lost: 0 }],
   ["longest-prefix-wins", {}, { route: "10.244.0.0/24" }],
   ["longest-prefix-wins", { address: "10.244.1.80" }, { route: "10.244.1.0/24" }],
@@ -43,15 +42,10 @@ test("the ranges and Pod addresses are those in the chapter's text", () => {
 });
 
 test.each([
-  ["three-sizes", ["class A: 8 network bits", "class B: 16 network bits", "class C: 24 network bits"]],
-  ["free-bits", ["64 addresses", "128 addresses", "256 addresses"]],
   ["the-top-route-wins", ["default: server replies", "10.244.0.0/24: no reply"]],
-  ["one-side-has-to-move", ["10.244.0.80: database replies", "10.244.0.0/24: no reply"]],
   ["how-far-it-reaches", ["only the sender itself", "worker-2 replies", "database replies"]],
-  ["one-ping-many-replies", ["worker-2 replies", "worker-2, worker-3 reply", "worker-2, worker-3 reply"]],
   ["three-errors", ["No route to host", "timed out", "Connection refused"]],
-  ["a-service-takes-the-address", ["warehouse replies", "Service blog replies"]],
-  ["a-better-plan", ["overlaps, fits 4 nodes", "no overlap, fits 256 nodes"]],
+  ["a-service-takes-the-address", ["database replies", "Service test-db replies"]],
 ])("the steps of %s end as %j", (id, outcomes) => {
   const map = run(id).pictures[0] as AddressMap;
   expect([...map.earlier!, map].map((step) => outcomeOf(step).outcome)).toEqual(outcomes);

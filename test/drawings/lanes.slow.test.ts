@@ -11,7 +11,7 @@ function lanes(id: string, settings: Values = {}) {
   return { ...(pictures[0] as LanesPicture), values };
 }
 
-const SHUTDOWN = { ...specs.get("grace-runs-out")!, pictures: [{ view: "lanes", show: "shutdown" }] };
+const SHUTDOWN = { ...specs.get("grace-runs-out")!, pictures: [{ view: "lanes", show: "shutdown" }], results: [] };
 
 test.each([
   ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }, "Restart loop"],
@@ -35,10 +35,6 @@ test.each([
   ["lost-requests", { preStop: 8, keepAlive: true }, { lost: 1, kept: true }, "No sleep is long enough"],
   ["lost-requests", { preStop: 4, keepAlive: true, closes: true }, { lost: 0 }, "clean shutdown"],
   ["lost-requests", { preStop: 0, keepAlive: true, closes: true }, { kept: false }, "too early"],
-  ["hook-waits-for-the-proxy", {}, { lost: 0 }, "No request fails"],
-  ["hook-waits-for-the-proxy", { pause: 1 }, { killed: false }, "still fail"],
-  ["grace-runs-out", {}, { endsAfter: 6, lost: 0 }, "SIGKILL"],
-  ["grace-runs-out", { grace: 12 }, { endsAfter: 9, lost: 0 }, "clean exit"],
   ["shell-keeps-the-signal", {}, { endsAfter: 12, lost: 0 }, "never begins"],
   ["shell-keeps-the-signal", { first: "application" }, { endsAfter: 9, lost: 0 }, "Every order is saved"],
   ["pace-of-a-rollout", {}, { fewestReady: 3, mostPods: 4, lost: 0 }, "One at a time"],
@@ -89,20 +85,20 @@ test("kept connections end by reconnecting, and not by a change of the rules", (
 });
 
 test("a figure's handover outlines no goal, and has a face for each request that it counts", () => {
-  const { goal, story, values } = lanes("signal-wins-the-race");
+  const { goal, story, values } = lanes("connection-outlasts-the-hook");
   expect(goal).toBeUndefined();
   expect(story!.customers!.filter(({ isOk }) => !isOk)).toHaveLength(Number(values["lost"]));
 });
 
 test("a figure whose orders are lost shows no smiling customers", () => {
-  expect(lanes("grace-runs-out").story!.customers).toBeUndefined();
+  expect(lanes("shell-keeps-the-signal").story!.customers).toBeUndefined();
 });
 
 test("kept connections are cut at the exit, unless the application closes them after SIGTERM", () => {
   const [cut, closed] = ["serve", "close-connections"].map((mode) => lanes("connection-outlasts-the-hook", { mode }));
   expect(cut!.story!.connections).toEqual({ until: expect.closeTo(7000, -3), areCut: true });
   expect(closed!.story!.connections).toEqual({ until: expect.closeTo(5000, -3), areCut: false });
-  expect(lanes("hook-waits-for-the-proxy").story!.connections).toBeUndefined();
+  expect(lanes("shell-keeps-the-signal").story!.connections).toBeUndefined();
 });
 
 test("the label of lost work has its own number, which cropping cannot change", () => {

@@ -118,8 +118,33 @@ test("with reduced motion, each figure shows its last frame and its result", asy
   await page.goto("/termination/");
   for (const figure of await figuresOf(page).all()) {
     await reach(figure);
-    await expect(playheadOf(figure)).toHaveValue("100");
+    // A figure with a handle has no playhead.
+    for (const playhead of await playheadOf(figure).all()) await expect(playhead).toHaveValue("100");
     await expect(figure.getByRole("status")).toHaveText(/\w/);
   }
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
+});
+
+test("a handle's outcome follows the mouse and the keyboard @ci", async ({ page }) => {
+  await page.goto("/termination/");
+  const figure = page.locator("[data-explorable=hook-waits-for-the-proxy]");
+  await reach(figure);
+  const [handle, verdict] = [figure.getByRole("slider"), figure.getByRole("status")];
+  await expect(handle).toHaveCount(1);
+  await expect(verdict).toHaveText("12 requests fail");
+
+  const { x, y, height } = (await handle.locator(".drawing-knob").boundingBox())!;
+  await page.mouse.move(x + 20, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + 150, y, { steps: 4 });
+  await expect(verdict).toHaveText("5 requests fail");
+  await page.mouse.move(x + 270, y, { steps: 4 });
+  await expect(figure.locator("svg")).toContainText("No request fails");
+  await page.mouse.up();
+  await expect(handle).toHaveAttribute("aria-valuetext", "3 s");
+
+  await handle.press("ArrowLeft");
+  await expect(verdict).toHaveText("5 requests fail");
+  await handle.press("Home");
+  await expect(verdict).toHaveText("19 requests fail");
 });

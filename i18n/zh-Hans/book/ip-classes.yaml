@@ -37,6 +37,7 @@ meta.description:
   text: '**没有应答**。数据包根本到不了路由器，发往 `10.245.0.80` 的却能到。'
 classes-are-history:
   source: 4au2ad
+  stale: 45fipx
   linted: v7r8j1
   text: |-
     ## A 到 E 五类地址
@@ -58,36 +59,9 @@ classes-are-history:
     数据库的两个地址都以 10 开头，按类别算，它们属于同一个网络。不过路由器早已不看类别了，虽然老工具 `ifconfig` 在没有别的依据时仍会按类别推断。
 
     [[2]]
-classes-are-history/explorable1.title:
-  source: dz0dcg
-  linted: v96c4t
-  text: 过去，地址的类别决定了网络的大小
-classes-are-history/explorable1.caption:
-  source: z4oeff
-  linted: y5o618
-  text: 最前面几位决定类别，也就决定了主机数。
-classes-are-history/explorable1.alt:
-  source: sm27l0
-  linted: 5pu8ge
-  text: 以 10 开头的地址属于 A 类，可容纳 1600 万台主机。以 172 开头的属于 B 类，可容纳 65,534 台；以 192 开头的属于 C 类，可容纳 254 台。
-classes-are-history/explorable1.pictures.0.steps.0.label:
-  source: fia8p2
-  linted: p4nffh
-  text: 地址 10.244.0.80
-classes-are-history/explorable1.pictures.0.steps.1.label:
-  source: vb1lye
-  linted: 7x63ty
-  text: 地址 172.20.5.9
-classes-are-history/explorable1.pictures.0.steps.2.label:
-  source: 3t2r12
-  linted: s7yedm
-  text: 地址 192.168.0.9
-classes-are-history/explorable1.results.0.text:
-  source: ln3rir
-  linted: xao5bv
-  text: '**只有三种大小**，没有中间档。D 类和 E 类不分配给主机。'
 networks-masks-and-cidr:
   source: 2os591
+  stale: 4z536a
   linted: ksa9fl
   text: |-
     ## CIDR：前缀与子网掩码
@@ -105,34 +79,26 @@ networks-masks-and-cidr:
     [[2]]
 networks-masks-and-cidr/explorable1.title:
   source: 5rkr6f
+  stale: h0glz6
   linted: meqo4m
   text: 如今由前缀决定大小：每短一位，网段就大一倍
-networks-masks-and-cidr/explorable1.caption:
-  source: 3nau3e
-  linted: 8tijkf
-  text: 前缀是 `web` 地址中固定不变的那些位，其余各位用来区分子网里的地址。
 networks-masks-and-cidr/explorable1.alt:
   source: q4tal4
+  stale: rheg43
   linted: lhgnal
   text: web 的前缀从 /26 缩短到 /24，子网就从 64 个地址扩大到 256 个，把数据库的地址也包了进去。
-networks-masks-and-cidr/explorable1.pictures.0.steps.0.label:
-  source: iop7z2
-  linted: ubi5q2
-  text: 前缀 /26
-networks-masks-and-cidr/explorable1.pictures.0.steps.1.label:
-  source: z92afn
-  linted: g02mlx
-  text: 前缀 /25
-networks-masks-and-cidr/explorable1.pictures.0.steps.2.label:
-  source: a62bid
-  linted: ezlkn6
-  text: 前缀 /24
+networks-masks-and-cidr/explorable1.controls.prefix.label:
+  stale: 9yq88t
 networks-masks-and-cidr/explorable1.results.0.text:
   source: ozj3id
+  stale: bg20kn
   linted: mdauuy
   text: '**`web` 的 /24 包含数据库的地址**，所以 `web` 把数据库当成了邻居。'
+networks-masks-and-cidr/explorable1.results.1.text:
+  stale: u93wam
 routes-where-a-packet-goes-next:
   source: jlfen9
+  stale: wtlbxg
   linted: 9nj0eg
   text: |-
     ## 路由与最长前缀匹配
@@ -178,6 +144,7 @@ routes-where-a-packet-goes-next/explorable1.results.0.text:
   text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
   source: l5hzxe
+  stale: 0icd78
   linted: gswx5u
   text: |-
     ## 消除重叠
@@ -197,40 +164,9 @@ plan-a-clusters-addresses:
     节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。不如向办公网再申请一个集群网段之外的地址，或者在这样的地址上加一个代理。你拿到的是 `10.245.0.80`：
 
     [[4]]
-plan-a-clusters-addresses/explorable1.title:
-  source: uuiu92
-  linted: jygini
-  text: 前缀更长的路由帮得了节点，却帮不了它的 Pod
-plan-a-clusters-addresses/explorable1.caption:
-  source: f5tpvd
-  linted: h4sgqb
-  text: 每个发送方都有自己的路由。`dev` 表示直接在自己的链路上找这个地址。
-plan-a-clusters-addresses/explorable1.alt:
-  source: l2wpww
-  linted: c2ngxd
-  text: 加了 /32 路由，worker-1 能访问数据库，Pod web 却仍在自己的子网里找它。数据库改用 10.245.0.80 后，Pod 就能通过默认路由访问它。
-plan-a-clusters-addresses/explorable1.controls.address.label:
-  source: 8hwlqe
-  linted: hvr52k
-  text: 数据库地址
-plan-a-clusters-addresses/explorable1.pictures.0.steps.0.label:
-  source: n7l67v
-  linted: muevs9
-  text: 节点（加了 /32）
-plan-a-clusters-addresses/explorable1.pictures.0.steps.1.label:
-  source: j21bgt
-  linted: crugjq
-  text: 节点上的 Pod
-plan-a-clusters-addresses/explorable1.results.0.text:
-  source: o25r4s
-  linted: 6sc2x0
-  text: '**Pod 自己的路由仍会截走数据包**。必须有一方换地址，重叠才会消除。'
-plan-a-clusters-addresses/explorable1.results.1.text:
-  source: bepv36
-  linted: t5wkt7
-  text: '**节点和 Pod 都通了**，因为新地址在集群的网段之外。'
 special-addresses:
   source: 5lcxv1
+  stale: ellwkv
   linted: exvsa4
   text: |-
     ## 特殊地址：回环地址与 0.0.0.0
@@ -242,6 +178,7 @@ special-addresses:
     发往**回环**（loopback）网段 `127.0.0.0/8` 的包，连本机都不会离开（000-105）。每个 Pod 都有自己的回环接口，由其中的容器共用。服务进程可以选择在自己的哪个地址上监听，这时 `0.0.0.0` 表示全部地址。
 special-addresses/explorable1.title:
   source: yezdel
+  stale: 142p6c
   linted: ooh8oj
   text: 空闲的网段未必能用，因为有些地址走不远
 special-addresses/explorable1.caption:
@@ -270,6 +207,7 @@ special-addresses/explorable1.results.0.text:
   text: '**只有私有地址能通过路由器**。回环地址出不了本机，链路本地地址出不了所在链路。'
 link-local:
   source: gpx4sz
+  stale: of946o
   linted: p69gut
   text: |-
     ## 链路本地地址、广播与组播
@@ -285,36 +223,9 @@ link-local:
     | `224.0.0.1` | 本链路上所有主机组成的组 |
 
     [[1]]
-link-local/explorable1.title:
-  source: ub7aer
-  linted: fmntv9
-  text: 广播地址和组播地址代表多台主机
-link-local/explorable1.caption:
-  source: i8lfqi
-  linted: fjc4ye
-  text: Linux 默认忽略这类 ping，图中的节点已设为应答。
-link-local/explorable1.alt:
-  source: uhtznr
-  linted: ypyqhh
-  text: 向 worker-2 的地址发 ping，得到一个应答。广播和组播都得到了两个邻居的应答，路由器后面则没有应答。
-link-local/explorable1.pictures.0.steps.0.label:
-  source: 4ig0n5
-  linted: vinj4p
-  text: 单个地址
-link-local/explorable1.pictures.0.steps.1.label:
-  source: vsrhgz
-  linted: lb2gpk
-  text: 广播 .255
-link-local/explorable1.pictures.0.steps.2.label:
-  source: v7pzje
-  linted: 5k09xk
-  text: 组播 224.0.0.1
-link-local/explorable1.results.0.text:
-  source: 309unl
-  linted: vb9j43
-  text: '**每个邻居都收到了 ping，路由器却不会转发它**。Pod 不能使用这样的地址。'
 private-addresses:
   source: zugy7p
+  stale: wlea2j
   linted: rwxls2
   text: |-
     ## 私有地址
@@ -324,24 +235,9 @@ private-addresses:
     /12 到哪里结束？前 8 位固定了第一段数字，接下来的 4 位固定了第二段的一半。剩下的一半有 2⁴ = 16 种取值，这里是 16 到 31。
 
     [[1]]
-private-addresses/explorable1.title:
-  source: 1x6vl7
-  linted: 262kxo
-  text: 集群和办公网都从这三个私有网段里取地址
-private-addresses/explorable1.caption:
-  source: hy2ev9
-  linted: vr00fu
-  text: 路由器左边是集群，右边是办公网。这里的数据库用的还是旧地址。
-private-addresses/explorable1.alt:
-  source: bydc5a
-  linted: 7achfu
-  text: Pod web 和数据库在 10.0.0.0/8 里的同一个位置，所以 ping 丢失了。连着 VPN 的笔记本电脑在 172.16.0.0/12 里，打印机在 192.168.0.0/16 里。
-private-addresses/explorable1.results.0.text:
-  source: 8busm7
-  linted: kzm9e1
-  text: '**私有地址谁都能用，所以两个网络可能撞上同一段**。集群和办公网都选了 `10.244.0.x`。'
 read-the-error:
   source: q93sgq
+  stale: qnrlum
   linted: bous4o
   text: |-
     ## No route to host，还是 connection refused？
@@ -381,8 +277,51 @@ read-the-error/explorable1.results.0.text:
   source: sjqtsc
   linted: r9i4r9
   text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
+where-does-a-block-end:
+  source: wb9ih9
+  stale: vf2vg3
+  linted: 6aonm8
+  text: |-
+    ## Service CIDR 重叠时
+
+    与 Service CIDR 的重叠更难发现，因为默认没有哪条路由对应这个网段。仓库有台服务器，地址是 `10.96.4.7`，它可能几个月都访问正常，直到 API 服务器恰好把它的地址分给某个新 Service。我们来制造这种情况，再访问这台服务器：
+
+    [[1]]
+
+    没有报错，响应的却是另一个服务。节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
+
+    [[2]]
+where-does-a-block-end/explorable1.title:
+  source: 74itx3
+  stale: q0v9cr
+  linted: gx23aq
+  text: 与 Service CIDR 重叠，要等 Service 占用该地址才暴露
+where-does-a-block-end/explorable1.caption:
+  source: 9ohkao
+  stale: u78gmd
+  linted: 9oy5re
+  text: 仓库服务器的地址在 Service CIDR 里，而这个网段没有对应的路由。
+where-does-a-block-end/explorable1.alt:
+  source: kb4k6a
+  stale: hegn3m
+  linted: bek13g
+  text: 起初，web 能访问 10.96.4.7 上的仓库服务器。Service blog 分到同一个地址后，连接就止步于这个 Service。
+where-does-a-block-end/explorable1.pictures.0.steps.0.label:
+  source: fshxs2
+  linted: w913rb
+  text: 最初几个月
+where-does-a-block-end/explorable1.pictures.0.steps.1.label:
+  source: z1eb65
+  linted: g3tyvm
+  text: 新建了 Service
+where-does-a-block-end/explorable1.results.0.text:
+  source: vpf14c
+  stale: 5uegwu
+  linted: dc1qax
+  text: '**响应的是 Service，而不是仓库服务器**，所以 `web` 看不到任何报错。'
 nodes-pods-and-services:
   source: yzex3s
+  stale: j8nm7c
   linted: 7w92xf
   text: |-
     ## 集群 CIDR、Pod CIDR 与 Service CIDR
@@ -414,45 +353,9 @@ nodes-pods-and-services/explorable1.results.0.text:
   source: c8tdf9
   linted: wmljl5
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
-where-does-a-block-end:
-  source: wb9ih9
-  linted: 6aonm8
-  text: |-
-    ## Service CIDR 重叠时
-
-    与 Service CIDR 的重叠更难发现，因为默认没有哪条路由对应这个网段。仓库有台服务器，地址是 `10.96.4.7`，它可能几个月都访问正常，直到 API 服务器恰好把它的地址分给某个新 Service。我们来制造这种情况，再访问这台服务器：
-
-    [[1]]
-
-    没有报错，响应的却是另一个服务。节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
-
-    [[2]]
-where-does-a-block-end/explorable1.title:
-  source: 74itx3
-  linted: gx23aq
-  text: 与 Service CIDR 重叠，要等 Service 占用该地址才暴露
-where-does-a-block-end/explorable1.caption:
-  source: 9ohkao
-  linted: 9oy5re
-  text: 仓库服务器的地址在 Service CIDR 里，而这个网段没有对应的路由。
-where-does-a-block-end/explorable1.alt:
-  source: kb4k6a
-  linted: bek13g
-  text: 起初，web 能访问 10.96.4.7 上的仓库服务器。Service blog 分到同一个地址后，连接就止步于这个 Service。
-where-does-a-block-end/explorable1.pictures.0.steps.0.label:
-  source: fshxs2
-  linted: w913rb
-  text: 最初几个月
-where-does-a-block-end/explorable1.pictures.0.steps.1.label:
-  source: z1eb65
-  linted: g3tyvm
-  text: 新建了 Service
-where-does-a-block-end/explorable1.results.0.text:
-  source: vpf14c
-  linted: dc1qax
-  text: '**响应的是 Service，而不是仓库服务器**，所以 `web` 看不到任何报错。'
 the-node-that-gets-no-pod-cidr:
   source: wgam87
+  stale: a0an9q
   linted: tucbo0
   text: |-
     ## 集群 CIDR 该设多大
@@ -470,30 +373,8 @@ the-node-that-gets-no-pod-cidr:
     这两个网段要在创建集群时指定：使用 `kubeadm init --pod-network-cidr=10.8.0.0/16 --service-cidr=10.9.0.0/16`，或者在 kubeadm 的 `ClusterConfiguration` 里设置 `podSubnet` 和 `serviceSubnet`。
 
     [[1]]
-the-node-that-gets-no-pod-cidr/explorable1.title:
-  source: 724ciq
-  linted: 9qgg02
-  text: 规划网段：不与任何网络重叠，每个节点都有一个 /24
-the-node-that-gets-no-pod-cidr/explorable1.caption:
-  source: h2lwds
-  linted: wyqlx1
-  text: 起初，集群的网段与仓库、办公室的网络重叠，随后改用了别的网段。
-the-node-that-gets-no-pod-cidr/explorable1.alt:
-  source: asf84t
-  linted: my0383
-  text: 我们的网段与办公网和仓库重叠，Pod CIDR 只够四个节点用。新网段没有重叠，能容纳 256 个节点。
-the-node-that-gets-no-pod-cidr/explorable1.pictures.0.steps.0.label:
-  source: n4wkhk
-  linted: 0up4r8
-  text: 现在的集群
-the-node-that-gets-no-pod-cidr/explorable1.pictures.0.steps.1.label:
-  source: g8aq2p
-  linted: rp195q
-  text: 下一个集群
-the-node-that-gets-no-pod-cidr/explorable1.results.0.text:
-  source: mqpixg
-  linted: s8yyxn
-  text: '**换成其他网络都没用过的网段，`web` 就能访问数据库**，数据库的地址也不用改。'
+in-production:
+  stale: fr24i3
 troubleshooting:
   source: 9f1oe7
   linted: 5lpdd0

@@ -45,6 +45,7 @@ meta.description:
   text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
   source: sfkvf4
+  stale: l2ip85
   linted: czyj0b
   text: |-
     ## 删除 Pod 会引发竞态
@@ -56,47 +57,9 @@ one-deletion-starts-two-independent-sequences:
     另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。
 
     [[1]]
-one-deletion-starts-two-independent-sequences/explorable1.title:
-  source: z8l62d
-  linted: kehwia
-  text: 信号抢先一步
-one-deletion-starts-two-independent-sequences/explorable1.caption:
-  source: anu4d3
-  linted: 6x8ng9
-  text: 单看一个被删除的 Pod。每个表情代表一个在删除之后到达的请求。
-one-deletion-starts-two-independent-sequences/explorable1.alt:
-  source: 10m0qr
-  linted: j1wtyc
-  text: Pod 一被删除就收到 SIGTERM 并退出。kube-proxy 的规则在随后两秒里仍指向它，这期间的请求全部失败。
-one-deletion-starts-two-independent-sequences/explorable1.controls.lag.label:
-  source: 01gh9z
-  linted: kvco4t
-  text: kube-proxy 滞后
-one-deletion-starts-two-independent-sequences/explorable1.controls.lag.options.0.label:
-  source: f9rhku
-  linted: 0k5jeo
-  text: 2 秒
-one-deletion-starts-two-independent-sequences/explorable1.controls.lag.options.1.label:
-  source: 5uxnc1
-  linted: pxxubq
-  text: 4 秒
-one-deletion-starts-two-independent-sequences/explorable1.results.0.text:
-  source: ghtyjs
-  linted: xcggu0
-  text: '**<<lost>> 个请求失败了**。应用立即退出，流量却要等 kube-proxy 跟上才会摘除。'
-count-the-lost-requests:
-  source: b04uue
-  linted: hnuowd
-  text: |-
-    ## 发布时为什么会丢请求
-
-    发布时，每个 Pod 都要经历一次这样的竞态。代价有多大？我们准备一个普通的 Deployment，再用脚本一边向它发送 200 个请求，一边替换它的两个 Pod：
-
-    [[1]]
-
-    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。运气好的话，一次更新也可能一个都不丢。
 prestop-hook:
   source: 4h98a5
+  stale: v73w21
   linted: eedo21
   text: |-
     ## 用 preStop 钩子推迟 SIGTERM
@@ -114,36 +77,43 @@ prestop-hook:
     [[3]]
 prestop-hook/explorable1.title:
   source: xvudn6
+  stale: a4tqd6
   linted: z8njpb
   text: 有了钩子，流量就能先摘除
-prestop-hook/explorable1.caption:
-  source: gylk61
-  linted: gcv5gm
-  text: kube-proxy 仍然滞后 2 秒，但 SIGTERM 现在要等 preStop 休眠结束。
 prestop-hook/explorable1.alt:
   source: 33to1k
+  stale: g79xkx
   linted: 7ip1uk
   text: 休眠三秒时，Pod 一直处理请求，直到 kube-proxy 摘除流量，没有请求失败。只休眠一秒时，接下来一秒内的请求都会失败。
 prestop-hook/explorable1.controls.pause.label:
   source: ny48l1
+  stale: ipfaiq
   linted: tqm4g2
   text: preStop 休眠
-prestop-hook/explorable1.controls.pause.options.0.label:
-  source: p7r0y2
-  linted: 2uueli
-  text: 1 秒
-prestop-hook/explorable1.controls.pause.options.1.label:
-  source: 2ixxd9
-  linted: 8ibfy7
-  text: 3 秒
+prestop-hook/explorable1.controls.pause.format:
+  stale: odhkaj
 prestop-hook/explorable1.results.0.text:
   source: 9fg5a1
+  stale: 4xwexm
   linted: 8fq6uy
   text: '**仍有 <<lost>> 个请求失败**，因为流量还没摘除，休眠就结束了。'
 prestop-hook/explorable1.results.1.text:
   source: w2fwf2
+  stale: 7hinrv
   linted: k42o41
   text: '**没有请求失败**。Pod 一直处理请求，等流量摘除之后才收到 SIGTERM。'
+count-the-lost-requests:
+  source: b04uue
+  stale: xkh68k
+  linted: hnuowd
+  text: |-
+    ## 发布时为什么会丢请求
+
+    发布时，每个 Pod 都要经历一次这样的竞态。代价有多大？我们准备一个普通的 Deployment，再用脚本一边向它发送 200 个请求，一边替换它的两个 Pod：
+
+    [[1]]
+
+    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。运气好的话，一次更新也可能一个都不丢。
 terminating:
   source: m6sldo
   linted: 5iwm4g
@@ -155,6 +125,7 @@ terminating:
     [[1]]
 the-grace-period:
   source: r33non
+  stale: 6y6web
   linted: ykpvuu
   text: |-
     ## 宽限期、SIGKILL 与退出码 137
@@ -172,36 +143,33 @@ the-grace-period:
     [[2]]
 the-grace-period/explorable1.title:
   source: dc5sf8
+  stale: h59hxr
   linted: t2gr8k
   text: 钩子和收尾共用一个期限
-the-grace-period/explorable1.caption:
-  source: xk5d5p
-  linted: as93xy
-  text: preStop 休眠 3 秒之后，收尾还需要 6 秒来保存八个订单。
 the-grace-period/explorable1.alt:
   source: rkzqkg
+  stale: pmarvj
   linted: duoc44
   text: 宽限期为 6 秒时，收尾进行到一半就被 SIGKILL 打断，没保存的订单都丢了。宽限期为 12 秒时，应用保存完所有订单，自行退出。
 the-grace-period/explorable1.controls.grace.label:
   source: s6kebq
+  stale: dutfwa
   linted: wact0j
   text: 宽限期
-the-grace-period/explorable1.controls.grace.options.0.label:
-  source: h2ps1c
-  linted: 4zly1b
-  text: 6 秒
-the-grace-period/explorable1.controls.grace.options.1.label:
-  source: eyiy3t
-  linted: 5ryi1u
-  text: 12 秒
+the-grace-period/explorable1.controls.grace.format:
+  stale: odhkaj
 the-grace-period/explorable1.results.0.text:
   source: b1rek6
+  stale: j1bd7q
   linted: h9o6fd
   text: '**<<endsAfter>> 秒后被 SIGKILL 杀死**。宽限期必须容得下钩子加收尾的时间。'
 the-grace-period/explorable1.results.1.text:
   source: aoyjhn
+  stale: 9qq1c4
   linted: csij47
   text: '**<<endsAfter>> 秒后正常退出**，不必等满宽限期。'
+the-grace-period/explorable1.results.2.text:
+  stale: 0itz8z
 events:
   source: ats4p9
   linted: wkpbqj
@@ -217,6 +185,7 @@ events:
     [[2]]
 when-the-signal-does-not-arrive:
   source: kq8kfn
+  stale: x33lu6
   linted: kv1ay9
   text: |-
     ## 只有 PID 1 会收到 SIGTERM
@@ -238,6 +207,7 @@ when-the-signal-does-not-arrive/explorable1.title:
   text: 信号被 shell 挡住了
 when-the-signal-does-not-arrive/explorable1.caption:
   source: f7oul7
+  stale: fmqrth
   linted: 2tb5l7
   text: 宽限期现在够长了。可是，收到 SIGTERM 的是哪个进程？
 when-the-signal-does-not-arrive/explorable1.alt:
@@ -368,6 +338,8 @@ sidecars-stop-last:
     ## 边车容器最后停止
 
     你的 Pod 里有辅助容器吗？普通容器是并行停止的，所以它可能比应用先退出。这时应把它声明为[边车容器](./pods.mdx#before-and-beside-the-application)，也就是设置了 `restartPolicy: Always` 的 Init 容器。边车容器等普通容器退出后才停止，最先启动的最后停止，所花的时间也算在同一个宽限期内。
+stop-signal:
+  stale: v15wkr
 what-survives:
   source: 5mrit8
   linted: s6z56u

@@ -78,14 +78,6 @@ cidr.nodes:
   source: fwk7nc
   linted: a56wfa
   text: 节点网络
-outcome.class:
-  source: ulbt15
-  linted: jmbwh6
-  text: '{letter} 类：{bits} 个网络位'
-outcome.addresses:
-  source: hwoirk
-  linted: 5dyu0z
-  text: '{count} 个地址'
 outcome.replied:
   source: ygf5rz
   linted: 9ncujm
@@ -106,14 +98,6 @@ outcome.byRoute:
   source: 6fwhet
   linted: 1rh8x7
   text: '{route}：{outcome}'
-outcome.overlap:
-  source: 1opvtf
-  linted: njvuf7
-  text: 有重叠，可容纳 {nodes} 个节点
-outcome.apart:
-  source: 63441d
-  linted: jjlrh2
-  text: 无重叠，可容纳 {nodes} 个节点
 pool:
   source: 000obq
   linted: nykh4f
@@ -134,14 +118,16 @@ firstNumber:
   source: k89z95
   linted: kw7kf9
   text: 第一段的二进制位
-lastNumber:
-  source: aa3di4
-  linted: f9g0ga
-  text: 最后一段的二进制位
 bit:
   source: w7oia4
   linted: p7eetc
   text: 第 {number} 位是 {value}：{move}
+prefixBits:
+  stale: j9dm91
+hostBits:
+  stale: up5x4x
+subnetOf:
+  stale: vt8bb6
 refused:
   source: r2spl7
   linted: bwjb94

@@ -38,6 +38,8 @@ remove:
   source: rvru2g
   linted: 3g1gjn
   text: 移除
+drag:
+  stale: 0pzics
 was:
   source: z99h84
   linted: vlw3b2

@@ -522,6 +522,10 @@ removed:
   source: yudgsi
   linted: 4d97fx
   text: 已移除
+stillSends:
+  stale: adoaul
+sendsElsewhere:
+  stale: 9jnz92
 goalKill:
   source: 91067r
   linted: uqvjxn

@@ -2,7 +2,14 @@
 // Its component draws that JSON on the page, without the engine. docs/contributing/drawings.md says how to add one.
 import type { World } from "@workbook/engine";
 import type { Execution, Lab, PictureOptions } from "@workbook/labs";
-import type { Explorable, FactsAtShare, Picture, Snapshot, Values } from "../../runtime/protocol/explorable.ts";
+import type {
+  Explorable,
+  ExplorableResult,
+  FactsAtShare,
+  Picture,
+  Snapshot,
+  Values,
+} from "../../runtime/protocol/explorable.ts";
 import type { Measure } from "../../runtime/protocol/lab-picture.ts";
 import type { Size } from "../views/geometry.ts";
 import type { Sight } from "./reading/sight.ts";
@@ -118,9 +125,22 @@ export interface DrawingProps<Content, Options = Values> {
   readonly controls?: Explorable["controls"];
   /** The controls' settings, which are ahead of the data while the engine computes. */
   readonly settings?: Values;
+  /** In a figure with a handle, whose drawing then uses `HandleSheet` and `HandleVerdict`. */
+  readonly handle?: FigureHandle | undefined;
   readonly onClick: (target: Target) => void;
   /** In a level: the command or the edit that a click on this part would make. Without one, the part is no button. */
   readonly clickOf?: ((target: Target) => string | undefined) | undefined;
+}
+
+/** The one cause that the reader moves in a figure, and what follows from it. */
+export interface FigureHandle {
+  /** The name of its control. */
+  readonly name: string;
+  /** Each of its values, with the tone of the result that the engine has found there. */
+  readonly stops: readonly { readonly value: number; readonly tone: ExplorableResult["tone"] }[];
+  /** The result of the run that is drawn. */
+  readonly result: ExplorableResult;
+  readonly isTouched: boolean;
 }
 
 /**

@@ -60,6 +60,11 @@ export function rangeOf({ options, min, max = 0, step = 1 }: Control): readonly 
   return Array.from({ length: Math.floor((max - min) / step) + 1 }, (_, index) => min + index * step);
 }
 
+/** Every setting that one move of one control leads to. The build computes these for a level and for an inline figure. */
+export function listMoves(controls: Explorable["controls"] = {}): readonly (readonly [name: string, value: unknown])[] {
+  return Object.entries(controls).flatMap(([name, control]) => rangeOf(control).map((value) => [name, value] as const));
+}
+
 /** The settings, with the values that the chosen options set. */
 export function valuesOf({ controls = {} }: Explorable, settings: Values): Values {
   const chosen = Object.entries(controls).map(

@@ -8,6 +8,7 @@ import { exploreText } from "../text/explore.ts";
 import { NamesContext, PointedNameContext, usePointedName } from "../drawings/kit/shapes/names.ts";
 import { ControlField } from "./controls.tsx";
 import { LiveFrame, ServedFrames } from "./frames.tsx";
+import { handleOf } from "./handle.ts";
 import { Marked } from "./marked.tsx";
 import { Outcome } from "./outcome.tsx";
 import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
@@ -56,7 +57,8 @@ export function ExplorableFigure({ card, isAlone = false, isOpening = isAlone, t
   const display = displayOf(spec, state.snapshot, state.share);
   const hasClock = (spec.speed ?? spec.seconds) !== undefined;
   const isHydrated = useIsHydrated();
-  const frame = { spec, share: display.share, ...driving };
+  const handle = handleOf(card, state);
+  const frame = { spec, share: display.share, handle, ...driving };
   const isReady = isInView && !needsEngine && !state.isAwaited;
   return (
     <NamesContext value={spec.names}>
@@ -75,11 +77,19 @@ export function ExplorableFigure({ card, isAlone = false, isOpening = isAlone, t
             {isHydrated ? <LiveFrame {...frame} /> : <ServedFrames {...frame} isOpening={isOpening} />}
           </PointedNameContext>
         </div>
-        <div className="explore-bar">
-          {hasClock ? <Player playback={{ ...playbackOf(driving), ...(!isHydrated && { share: 0 }) }} /> : null}
-          <Controls spec={spec} {...driving} />
-        </div>
-        <Outcome card={card} state={state} display={display} />
+        {handle === undefined ? (
+          <>
+            <div className="explore-bar">
+              {hasClock ? <Player playback={{ ...playbackOf(driving), ...(!isHydrated && { share: 0 }) }} /> : null}
+              <Controls spec={spec} {...driving} />
+            </div>
+            <Outcome card={card} state={state} display={display} />
+          </>
+        ) : (
+          <p className="visually-hidden" role="status">
+            {handle.result.text}
+          </p>
+        )}
       </div>
     </NamesContext>
   );
@@ -96,9 +106,11 @@ function Head({ spec, isAlone, query, ...driving }: HeadProps): ReactNode {
     <div className="explore-head">
       <div>
         {isAlone ? null : <p className="explore-title">{spec.title}</p>}
-        <p className="explore-caption">
-          <Marked text={spec.caption} />
-        </p>
+        {spec.caption === undefined ? null : (
+          <p className="explore-caption">
+            <Marked text={spec.caption} />
+          </p>
+        )}
       </div>
       {spec.inline === true ? null : <RestartButton {...driving} />}
       {isAlone || spec.inline === true ? null : (

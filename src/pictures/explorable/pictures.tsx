@@ -5,7 +5,7 @@ import { VIEW_OPTIONS, type ViewName, type ViewOptions } from "../../runtime/pro
 import { componentOf } from "../views/load.ts";
 import { carryOutClick, clickOn } from "./clicks.ts";
 import { pictureComponentOf } from "../drawings/load.ts";
-import type { Target } from "../drawings/contract.ts";
+import type { FigureHandle, Target } from "../drawings/contract.ts";
 import type { DriverProps } from "./use-driver.ts";
 import { boxOf, useWidth } from "../drawings/kit/canvas/canvas.tsx";
 
@@ -21,9 +21,10 @@ interface Props extends DriverProps {
   readonly spec: Explorable;
   /** The displayed time. */
   readonly share: number;
+  readonly handle?: FigureHandle | undefined;
 }
 
-export function Pictures({ spec, share, driver, state, isInView }: Props): ReactNode {
+export function Pictures({ spec, share, handle, driver, state, isInView }: Props): ReactNode {
   const { snapshot, run, isPlaying, status } = state;
   const pictures = useMemo(() => fillTemplate(spec.pictures, snapshot.values).map(withHeight), [spec, snapshot.values]);
   const onClick = useCallback((target: Target) => carryOutClick(driver, spec, target), [driver, spec]);
@@ -61,6 +62,7 @@ export function Pictures({ spec, share, driver, state, isInView }: Props): React
             controls: spec.controls,
             settings: state.settings,
             onSet: driver.set,
+            handle,
             onClick,
           })
         )}

@@ -17,10 +17,13 @@ export interface FactsAtShare {
 export interface Explorable {
   readonly id: string;
   readonly title: string;
-  readonly caption: string;
+  /** A figure with a handle has none. */
+  readonly caption?: string;
   readonly alt: string;
   /** A small figure within the text. The build records each of its settings, so it plays without the engine. */
   readonly inline?: boolean;
+  /** Names the one control of an inline figure, which the reader then moves inside the picture. */
+  readonly handle?: string;
   readonly names?: NameColors;
   readonly cluster?: Partial<Topology> & { readonly workers?: number; readonly kubeadm?: boolean };
   readonly seed?: number;
@@ -143,6 +146,7 @@ export interface ExplorableCard {
 }
 
 /** An explorable in the gallery. */
-export interface ExplorableEntry extends Pick<Explorable, "id" | "title" | "caption"> {
+export interface ExplorableEntry extends Pick<Explorable, "id" | "title"> {
+  readonly caption: string;
   readonly chapter: { readonly title: string; readonly path: string };
 }

@@ -2,7 +2,7 @@
 import { holds, listDrawings, pictureErrors, requireVariable, variablesIn } from "@workbook/labs";
 import { type ClusterView, parseYaml } from "@workbook/engine";
 import { needsEngineToPlay } from "../../pictures/explorable/explorable-display.ts";
-import { fillTemplate, rangeOf, settingsOf, valuesOf } from "../../pictures/explorable/explorable-rules.ts";
+import { fillTemplate, listMoves, rangeOf, settingsOf, valuesOf } from "../../pictures/explorable/explorable-rules.ts";
 import type {
   Explorable,
   ExplorableCard,
@@ -34,12 +34,13 @@ const CONTROL = mapping(["label"], {
 
 const ACTION = mapping(["label", "steps"], { label: TEXT, when: TEXT, steps: list(ANY) });
 
-const SCHEMA = mapping(["id", "title", "caption", "alt"], {
+const SCHEMA = mapping(["id", "title", "alt"], {
   id: TEXT,
   title: TEXT,
   caption: TEXT,
   alt: TEXT,
   inline: BOOLEAN,
+  handle: TEXT,
   names: byName(TEXT),
   cluster: ANY,
   seed: NUMBER,
@@ -79,6 +80,8 @@ const LAB_PLACEHOLDER = /<<\w+\/[^<>]+>>/;
 
 const CONTROLS_MAX = 4;
 const INLINE_SETTINGS_MAX = 4;
+/** The build runs each setting, and the page loads them all. */
+const HANDLE_SETTINGS_MAX = 12;
 const NAME_COLORS = ["blue", "teal", "pink", "orange", "violet"];
 
 export interface DeclaredExplorable {
@@ -108,7 +111,7 @@ export function readExplorables(
       .map((block) => {
         const place = `${page.file}:${block.line}`;
         const spec = withPlace(place, () => readExplorable(block.text));
-        const { id, caption } = spec;
+        const { id, caption = "" } = spec;
         if (ids.has(id)) throw new Error(`${place}: another explorable has the id "${id}"`);
         ids.add(id);
         const original = english.find(({ entry }) => entry.id === id);
@@ -175,12 +178,22 @@ function repeatRule({ repeatsFrom = 0 }: Explorable): Rule {
 
 function inlineRules(spec: Explorable): readonly Rule[] {
   const controls = Object.values(spec.controls ?? {});
+  const settingsMax = spec.handle === undefined ? INLINE_SETTINGS_MAX : HANDLE_SETTINGS_MAX;
   return [
     [!needsEngineToPlay(spec), "an inline figure can be neither live nor a run of one of the book's views"],
     [
-      controls.length <= 1 && controls.flatMap(rangeOf).length <= INLINE_SETTINGS_MAX,
-      `an inline figure has at most one control, with up to ${INLINE_SETTINGS_MAX} settings`,
+      controls.length <= 1 && controls.flatMap(rangeOf).length <= settingsMax,
+      `an inline figure has at most one control, with up to ${settingsMax} settings`,
     ],
+  ];
+}
+
+function handleRules({ handle, inline, controls = {}, caption, seconds, readouts }: Explorable): readonly Rule[] {
+  if (handle === undefined) return [[caption !== undefined, "an explorable without a handle needs a caption"]];
+  return [
+    [inline === true, "a figure with a handle must be inline"],
+    [controls[handle]?.min !== undefined, `the handle "${handle}" must name a control with min and max`],
+    [(caption ?? seconds ?? readouts) === undefined, "a figure with a handle has no caption, seconds or readouts"],
   ];
 }
 
@@ -202,6 +215,7 @@ function designProblems(spec: Explorable): readonly string[] {
       "presses counts the buttons' presses, so it cannot name a control",
     ],
     repeatRule(spec),
+    ...handleRules(spec),
     [
       Object.values(spec.names ?? {}).every((color) => NAME_COLORS.includes(color)),
       `the colors of names are ${NAME_COLORS.join(", ")}`,
@@ -245,11 +259,9 @@ export function cardOf(spec: Explorable): ExplorableCard {
   if (spec.seconds !== undefined && needsEngineToPlay(spec))
     return { spec, first, opening: handleRequest({ kind: "look", share: 0 }) };
   if (spec.inline !== true) return { spec, first };
-  const otherRuns = Object.entries(spec.controls ?? {}).flatMap(([name, control]) =>
-    rangeOf(control)
-      .filter((value) => value !== control.value)
-      .map((value) => begin({ [name]: value })),
-  );
+  const otherRuns = listMoves(spec.controls)
+    .filter(([name, value]) => value !== spec.controls?.[name]?.value)
+    .map(([name, value]) => begin({ [name]: value }));
   return { spec, first, otherRuns };
 }
 

@@ -5,7 +5,7 @@ import { bindPicture, pathOfLevel } from "../../features/lab/model/editing/bindi
 import { guessFailureOrder } from "../../features/lab/model/evaluator/evaluator-requests.ts";
 import { selectSubmission } from "../../features/lab/model/grade/submission.ts";
 import type { Target } from "../../pictures/drawings/contract.ts";
-import { rangeOf } from "../../pictures/explorable/explorable-rules.ts";
+import { listMoves } from "../../pictures/explorable/explorable-rules.ts";
 import { createStore } from "../../runtime/client/store.ts";
 import { type BenchCard, drawsRun } from "../../runtime/protocol/card.ts";
 import type { Evaluated } from "../../runtime/protocol/evaluation.ts";
@@ -58,11 +58,7 @@ function drawingIn({ drawing }: Evaluated): LabDrawing | undefined {
 /** The commands and the texts of the level's file that one click, or one setting of a handle, leads to. */
 function listFirstMoves(card: BenchCard, picture: LabDrawing | undefined): Record<"lines" | "texts", string[]> {
   const [lines, texts] = [new Set<string>(), new Set<string>()];
-  const {
-    controls = {},
-    onSet,
-    onClick,
-  } = bindPicture(card, picture?.snapshot.values ?? {}, {
+  const { controls, onSet, onClick } = bindPicture(card, picture?.snapshot.values ?? {}, {
     text: givenFilesOf(card)[pathOfLevel(card) ?? ""] ?? "",
     write: (text) => texts.add(text),
     type: (line) => lines.add(line),
@@ -70,8 +66,7 @@ function listFirstMoves(card: BenchCard, picture: LabDrawing | undefined): Recor
     report: () => undefined,
   });
   for (const target of FIRST_CLICKS[card.id] ?? []) onClick?.(target);
-  for (const [name, control] of Object.entries(controls))
-    for (const value of rangeOf(control)) onSet?.(name, Number(value));
+  for (const [name, value] of listMoves(controls)) onSet?.(name, Number(value));
   return { lines: [...lines], texts: [...texts] };
 }
 

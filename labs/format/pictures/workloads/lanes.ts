@@ -4,6 +4,7 @@ import type { PictureFormat } from "../format.ts";
 const SUBJECTS = [
   "traffic",
   "handover",
+  "exit",
   "status",
   "race",
   "shutdown",
@@ -51,7 +52,10 @@ export const lanesFormat: PictureFormat<LanesOptions> = {
   description: "Bars on a time axis, with the harmful gap or overlap in red.",
   required: [],
   fields: {
-    show: choice("The subject. handover is a Pod that leaves or joins a Service under load.", SUBJECTS),
+    show: choice(
+      "The subject. handover is a Pod that leaves or joins a Service under load. exit is for a figure with a handle.",
+      SUBJECTS,
+    ),
     drag: text("The control that the end of a bar sets, such as the seconds until SIGTERM."),
     dragGrace: text("With drag, the control that the end of the grace period sets."),
     rows: list("The lanes of copies and writers.", row),
@@ -63,7 +67,7 @@ export const lanesFormat: PictureFormat<LanesOptions> = {
     withinSeconds: number("In a handover, the time by which an old Pod must exit, or a new one get traffic."),
     shutdownSeconds: number("In a handover, how long the application needs after its last request."),
     killSeconds: number("In a handover, the task asks for SIGKILL after a grace period of this length."),
-    orders: integer("In a handover, draws the shutdown's progress as this many orders to save.", 2, 12),
+    orders: integer("In a handover or an exit, draws the shutdown's progress as this many orders to save.", 2, 12),
     endpoints: integer("Makes a handover draw a whole rollout, in which this many Pods must always be ready.", 1, 300),
     podsMax: integer("With endpoints, how many Pods may exist, apart from deleted ones.", 1, 300),
     checks: mapping("In status, the lanes that get a goal's outline, with the checks that fill them.", [], {

@@ -101,18 +101,6 @@ export function BitRow(props: Props): ReactNode {
           </g>
         </>
       )}
-      {opened === 3 && slider === undefined && (
-        <g color={INK.quiet}>
-          <path
-            d={`M${edgeOf(24) + GAP} ${y + height + 1}v${GAP}H${edgeOf(32) - GAP}v${-GAP}`}
-            fill="none"
-            stroke="currentColor"
-          />
-          <Label x={edgeOf(28)} y={y + height + LABEL_DISTANCE + GAP}>
-            {addressMapText.lastNumber()}
-          </Label>
-        </g>
-      )}
       {slider && (
         <Grip
           slider={{ ...slider, text: knob }}

@@ -93,7 +93,7 @@ export function CableScene({ cable, box, blocks, ranges, share, goals, isWon, ha
           </Label>
         </>
       )}
-      {cable.capacity && !hasSteps && (
+      {cable.capacity && (
         <Label
           x={box.x + box.width}
           y={CABLE.labelY}

@@ -13,10 +13,12 @@ import { outcomeOf } from "./outcome.ts";
 import { ClassBar, describeRange, Ruler } from "./rulers.tsx";
 
 const LevelParts = lazy(async () => ({ default: (await import("./level-parts.tsx")).LevelParts }));
+const PrefixScene = lazy(async () => ({ default: (await import("./prefix-scene.tsx")).PrefixScene }));
 const HostGoals = lazy(async () => ({ default: (await import("./level-parts.tsx")).HostGoals }));
 
 export function Drawing(props: DrawingProps<AddressMap, Pick<AddressMapOptions, "steps">>): ReactNode {
-  const { data, options, size } = props;
+  const { data, options, size, handle } = props;
+  if (handle !== undefined) return <PrefixScene {...props} handle={handle} />;
   if (data.earlier === undefined) return <OneMap {...props} />;
   const maps = [...data.earlier, data];
   const steps = maps.map((map, index) => ({ label: options.steps?.[index]?.label ?? "", ...outcomeOf(map) }));

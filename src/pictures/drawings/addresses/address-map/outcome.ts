@@ -1,24 +1,13 @@
-// What a step of a figure has shown, in a few words.
+// What the call in a step of a figure has shown, in a few words.
 import { addressMapText } from "../../../text/address-map.ts";
 import type { ListedStep } from "../../kit/canvas/step-list.tsx";
-import { classAt, overlapsAnother } from "./addresses.ts";
-import { type AddressMap, type Cable, isCramped } from "./model.ts";
+import type { AddressMap, Cable } from "./model.ts";
 
 type Outcome = Omit<ListedStep, "label">;
 
-export function outcomeOf({ scene, subject, ranges, plan }: AddressMap): Outcome {
-  if (scene.kind !== "cable") {
-    const letter = classAt(subject?.position ?? 0)?.letter ?? "";
-    return { outcome: addressMapText["outcome.class"]({ letter, bits: subject?.prefixLength ?? 0 }) };
-  }
-  if (plan !== undefined) {
-    const nodes = plan.count.toLocaleString("en");
-    const overlaps = ranges.some((range) => overlapsAnother(range, ranges));
-    const outcome = addressMapText[overlaps ? "outcome.overlap" : "outcome.apart"]({ nodes });
-    return { outcome, isGood: !overlaps && !isCramped(scene) };
-  }
-  const call = outcomeOfCall(scene);
-  if (call === undefined) return { outcome: addressMapText["outcome.addresses"]({ count: ranges[0]?.size ?? 0 }) };
+export function outcomeOf({ scene, ranges }: AddressMap): Outcome {
+  if (scene.kind !== "cable") return { outcome: "" };
+  const call = outcomeOfCall(scene) ?? { outcome: "" };
   const hasTable = ranges.some(({ kind }) => kind === "entry");
   return hasTable
     ? { ...call, outcome: addressMapText["outcome.byRoute"]({ route: scene.route, outcome: call.outcome }) }

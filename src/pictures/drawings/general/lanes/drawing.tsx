@@ -16,12 +16,13 @@ import { bottomOf, GrowingBar, Label, LINE_PITCH, type LaneRow } from "./parts.t
 import { Title } from "./title.tsx";
 import { ServiceScene } from "./service-scene.tsx";
 
-// Only `handover` and `status` need these.
+// Only `handover`, `exit` and `status` need these.
 const PodScene = lazy(async () => ({ default: (await import("./pod-scene.tsx")).PodScene }));
 const GoalFrame = lazy(async () => ({ default: (await import("./goal.tsx")).GoalFrame }));
 const LookupFrame = lazy(async () => ({ default: (await import("./goal.tsx")).LookupFrame }));
 const KillLine = lazy(async () => ({ default: (await import("./goal.tsx")).KillLine }));
 const SignalHandles = lazy(async () => ({ default: (await import("./goal.tsx")).SignalHandles }));
+const ExitScene = lazy(async () => ({ default: (await import("./exit-scene.tsx")).ExitScene }));
 const RolloutChart = lazy(async () => ({ default: (await import("./rollout-chart.tsx")).RolloutChart }));
 
 interface Options {
@@ -53,7 +54,8 @@ const SCENE_HEIGHT = { min: 52, max: 136 };
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 
 export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
-  const { data, options, share, size } = props;
+  const { data, options, share, size, handle } = props;
+  if (data.exit !== undefined) return handle && <ExitScene {...props} data={data.exit} handle={handle} />;
   const now = mix(data.window.from, data.window.to, share);
   if (data.service !== undefined && options.chartHeight === 0) return <ServiceScene service={data.service} now={now} />;
   if (data.rollout === undefined) return <Lanes {...props} />;

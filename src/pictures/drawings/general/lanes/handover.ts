@@ -93,7 +93,7 @@ function scoreOf(run: SampledRun, life: PodLife, sent: readonly RequestView[]): 
 }
 
 /** Collects the facts about one Pod, with all times counted from its deletion, or else from its creation. */
-function followPod(
+export function followPod(
   wholeRun: SampledRun,
   pod: PodLife,
   sent: readonly RequestView[],

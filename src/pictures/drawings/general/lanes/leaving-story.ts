@@ -55,7 +55,10 @@ function statesOf({ sigtermAt, exitAt, ending, workDoneAt }: ShutdownTimes, wind
  * The scene draws the shutdown's work as `count` customer orders, which the application saves at an even pace. Those
  * that it has not saved when it exits are lost.
  */
-function ordersOf({ sigtermAt, exitAt, workDoneAt }: ShutdownTimes, count: number | undefined): PodStory["orders"] {
+export function ordersOf(
+  { sigtermAt, exitAt, workDoneAt }: ShutdownTimes,
+  count: number | undefined,
+): PodStory["orders"] {
   if (count === undefined) return undefined;
   const workMillis = (workDoneAt ?? Infinity) - sigtermAt;
   return Array.from({ length: count }, (_, index) => {

@@ -183,6 +183,18 @@ export interface LookupGoal extends Omit<LaneGoal, "isMet"> {
   readonly check: string;
 }
 
+/** A deleted Pod's last seconds, for a figure with a handle. Times count from the deletion. */
+export interface ExitPicture {
+  readonly sigtermAt: number;
+  readonly exitAt: number;
+  readonly isKilled: boolean;
+  /** When kube-proxy's rules stop leading to the Pod. */
+  readonly reroutedAt: number;
+  readonly requests: readonly Outcome[];
+  /** The shutdown's work in equal parts, each at the time that it is half done, or would be. */
+  readonly orders: readonly Outcome[];
+}
+
 export type LanesResult = PictureResult<LanesPicture>;
 
 /** The data of the whole picture. */
@@ -192,6 +204,8 @@ export interface LanesPicture {
   readonly story?: PodStory;
   /** Drawn instead of the lanes. */
   readonly rollout?: RolloutPicture;
+  /** Drawn instead of the lanes. */
+  readonly exit?: ExitPicture;
   /** The part of the run that is shown. */
   readonly window: Span;
   readonly lanes: readonly Lane[];

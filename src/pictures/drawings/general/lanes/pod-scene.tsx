@@ -262,7 +262,7 @@ function Orders({ story: { orders }, now, scale, left, right }: PartProps): Reac
   );
 }
 
-function Order({ isSaved, fire }: { readonly isSaved: boolean; readonly fire: number }): ReactNode {
+export function Order({ isSaved, fire }: { readonly isSaved: boolean; readonly fire: number }): ReactNode {
   return (
     <>
       <g stroke={isSaved ? INK.good : INK.quiet} strokeWidth={1.8} transform={`rotate(${18 * fire})`}>

@@ -7,6 +7,7 @@ import { countWhere, totalSeconds } from "../../reading/measures.ts";
 import { type SampledRun, sampleRun } from "../../reading/samples.ts";
 import { containerLanes } from "./containers.ts";
 import { copyLanes } from "./copies.ts";
+import { exitLanes } from "./exit.ts";
 import { handoverLanes } from "./handover.ts";
 import { jobLanes } from "./jobs.ts";
 import type { LanesPicture, LanesResult } from "./model.ts";
@@ -23,6 +24,7 @@ type SubjectReader = (sampled: SampledRun, options: PictureOptions["lanes"], run
 const SUBJECTS: Readonly<Record<string, SubjectReader>> = {
   traffic: trafficLanes,
   handover: handoverLanes,
+  exit: exitLanes,
   status: (sampled, options, { sight }) => statusLanes(sampled, options, sight),
   race: raceLanes,
   shutdown: shutdownLanes,
@@ -67,7 +69,7 @@ function readSubject(run: Run, options: PictureOptions["lanes"]): LanesResult {
   const subject = SUBJECTS[show];
   if (subject === undefined)
     throw new Error(`lanes cannot show "${show}"; they show ${Object.keys(SUBJECTS).join(", ")}`);
-  const sampled = show === "handover" ? sampleRun(run, HANDOVER_STEPS_MIN) : sampleRun(run);
+  const sampled = show === "handover" || show === "exit" ? sampleRun(run, HANDOVER_STEPS_MIN) : sampleRun(run);
   return subject(sampled, options, run);
 }
 

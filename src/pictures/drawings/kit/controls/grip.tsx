@@ -28,6 +28,7 @@ export interface GripProps extends Point {
 export function Grip({ slider, axis, valueAt, heldAt, children, ...resting }: GripProps): ReactNode {
   const origin = useRef(0);
   const { shift, handlers } = useDrag({
+    isSideways: axis === "x",
     onStart: () => (origin.current = resting[axis]),
     onMove: (moved) => slider.set(valueAt(origin.current + moved[axis])),
   });

@@ -3,6 +3,8 @@ import type { Point } from "../../../views/geometry.ts";
 
 /** Each callback gets the distance from where the pointer went down. */
 interface Callbacks {
+  /** Set if it moves only sideways. A finger that swipes up or down on it then scrolls the page. */
+  readonly isSideways?: boolean;
   readonly onStart?: () => void;
   readonly onMove?: (shift: Point) => void;
   readonly onDrop?: (shift: Point) => void;
@@ -26,12 +28,12 @@ function shiftOf({ origin, zoom }: Held, x: number, y: number): Point {
 }
 
 /** Lets a mouse, a pen or a finger drag a part of a drawing. */
-export function useDrag({ onStart, onMove, onDrop }: Callbacks): Dragging {
+export function useDrag({ isSideways = false, onStart, onMove, onDrop }: Callbacks): Dragging {
   const [held, setHeld] = useState<Held>();
   return {
     shift: held?.shift,
     handlers: {
-      ref: preventScrolling,
+      ref: isSideways ? preventSidewaysScrolling : preventScrolling,
       onPointerDown: ({ currentTarget, pointerId, button, clientX, clientY }) => {
         if (button !== 0) return;
         currentTarget.setPointerCapture(pointerId);
@@ -66,4 +68,25 @@ function preventScrolling(element: SVGGElement | null): () => void {
   const prevent = (event: Event): void => event.preventDefault();
   element?.addEventListener("touchmove", prevent, { passive: false });
   return () => element?.removeEventListener("touchmove", prevent);
+}
+
+/** The first move of a touch decides whether it drags or scrolls. */
+function preventSidewaysScrolling(element: SVGGElement | null): () => void {
+  const listeners = new AbortController();
+  const options = { passive: false, signal: listeners.signal };
+  let start: Touch | undefined;
+  let isDrag: boolean | undefined;
+  const onStart = ({ touches }: TouchEvent): void => {
+    start = touches[0];
+    isDrag = undefined;
+  };
+  const onMove = (event: TouchEvent): void => {
+    const now = event.touches[0];
+    if (start === undefined || now === undefined) return;
+    isDrag ??= Math.abs(now.clientX - start.clientX) >= Math.abs(now.clientY - start.clientY);
+    if (isDrag) event.preventDefault();
+  };
+  element?.addEventListener("touchstart", onStart, options);
+  element?.addEventListener("touchmove", onMove, options);
+  return () => listeners.abort();
 }
