@@ -249,14 +249,18 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
 /** The drawings whose options have names, but no schema. A lab can use those among `REPLAY_VIEWS`. */
 export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   alert: ["actual"],
+  answers: ["pod", "names", "servers"],
   blocks: [],
   cards: ["rows", "tones", "phrases", "shown"],
+  chain: ["node", "port", "sent", "showsOdds"],
   copies: ["passwords", "places"],
+  distance: ["cities", "label", "axisMillis"],
   duties: ["running", "killed", "assigned", "port"],
   gates: ["of", "gates"],
   ingress: [],
   linked: ["across", "builds", "deletes", "file", "image", "namespace", "steps"],
   memory: [],
+  outputs: ["rows", "bars", "marks"],
   placement: ["show"],
   reach: ["deployment", "places", "client", "backend"],
   relay: ["label", "follow", "show", "control"],

@@ -2,6 +2,7 @@
 import { addressMapReader } from "./addresses/address-map/reader.ts";
 import { albReader } from "./traffic/alb/reader.ts";
 import { alertReader } from "./monitoring/alert/reader.ts";
+import { answersReader } from "./network/answers/reader.ts";
 import { appsReader } from "./workloads/apps/reader.ts";
 import { auditReader } from "./security/audit/reader.ts";
 import { autoscalerReader } from "./workloads/autoscaler/reader.ts";
@@ -10,10 +11,12 @@ import { blocksReader } from "./addresses/blocks/reader.ts";
 import { buildsReader } from "./releases/builds/reader.ts";
 import { capacityReader } from "./scheduling/capacity/reader.ts";
 import { cardsReader } from "./general/cards/reader.ts";
+import { chainReader } from "./network/chain/reader.ts";
 import { componentsReader } from "./control-plane/components/reader.ts";
 import { conntrackReader } from "./network/conntrack/reader.ts";
 import { copiesReader } from "./security/copies/reader.ts";
 import { deliveryReader } from "./releases/delivery/reader.ts";
+import { distanceReader } from "./control-plane/distance/reader.ts";
 import { dutiesReader } from "./control-plane/duties/reader.ts";
 import { encryptionReader } from "./security/encryption/reader.ts";
 import { endpointsReader } from "./network/endpoints/reader.ts";
@@ -36,6 +39,7 @@ import { memoryReader } from "./scheduling/memory/reader.ts";
 import { mtuReader } from "./network/mtu/reader.ts";
 import { nlbReader } from "./traffic/nlb/reader.ts";
 import { nodesReader } from "./scheduling/nodes/reader.ts";
+import { outputsReader } from "./general/outputs/reader.ts";
 import { overloadReader } from "./traffic/overload/reader.ts";
 import { packetsReader } from "./network/packets/reader.ts";
 import { pagingReader } from "./monitoring/paging/reader.ts";
@@ -88,6 +92,7 @@ export const READERS: Readonly<Record<string, object>> = {
   "address-map": addressMapReader,
   alb: albReader,
   alert: alertReader,
+  answers: answersReader,
   apps: appsReader,
   audit: auditReader,
   autoscaler: autoscalerReader,
@@ -96,10 +101,12 @@ export const READERS: Readonly<Record<string, object>> = {
   builds: buildsReader,
   capacity: capacityReader,
   cards: cardsReader,
+  chain: chainReader,
   components: componentsReader,
   conntrack: conntrackReader,
   copies: copiesReader,
   delivery: deliveryReader,
+  distance: distanceReader,
   duties: dutiesReader,
   encryption: encryptionReader,
   endpoints: endpointsReader,
@@ -122,6 +129,7 @@ export const READERS: Readonly<Record<string, object>> = {
   mtu: mtuReader,
   nlb: nlbReader,
   nodes: nodesReader,
+  outputs: outputsReader,
   overload: overloadReader,
   packets: packetsReader,
   paging: pagingReader,

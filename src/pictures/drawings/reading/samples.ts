@@ -42,6 +42,15 @@ export function sampleRun(run: RecordedRun, stepsMin: number = STEPS_MIN): Sampl
   return { origin, length, lines, samples };
 }
 
+/** Takes samples only at regular steps, which is cheaper for a run with much traffic. It has no lines of the trace. */
+export function sampleEvery(run: RecordedRun, stepMillis: number): SampledRun {
+  const origin = run.start.simulation.now;
+  const length = run.execution.world.simulation.now - origin;
+  const times = Array.from({ length: Math.ceil(length / stepMillis) }, (_, index) => index * stepMillis);
+  const samples = worldsAt(run, times).map(({ at, world }) => ({ at, world, pods: podActivities(world) }));
+  return { origin, length, lines: [], samples };
+}
+
 /** The same run, with its times counted from one of them. */
 export function countFrom({ origin, length, lines, samples }: SampledRun, zero: number): SampledRun {
   return {
@@ -65,8 +74,11 @@ export function spansOf<Value>(
   );
 }
 
-/** A command's output over time. Commands are slow, so this bisects, and assumes that no earlier output returns. */
-export function outputsOf(run: SampledRun, command: string): readonly ValueSpan<string>[] {
+/**
+ * A command's output over time. Commands are slow, so this bisects each of the run's equal `parts`, and assumes that no
+ * earlier output returns within one.
+ */
+export function outputsOf(run: SampledRun, command: string, parts: number = 1): readonly ValueSpan<string>[] {
   const outputs = new Map<Sample, string>();
   const outputAt = (sample: Sample | undefined): string | undefined => {
     if (sample !== undefined && !outputs.has(sample)) outputs.set(sample, exec(sample.world, command).stdout.trim());
@@ -78,7 +90,8 @@ export function outputsOf(run: SampledRun, command: string): readonly ValueSpan<
     search(low, middle);
     search(middle, high);
   };
-  search(0, run.samples.length - 1);
+  const boundaryOf = (part: number): number => Math.round((part * (run.samples.length - 1)) / parts);
+  for (let part = 0; part < parts; part++) search(boundaryOf(part), boundaryOf(part + 1));
   return spansOf({ ...run, samples: run.samples.filter((sample) => Boolean(outputs.get(sample))) }, outputAt);
 }
 
