@@ -41,7 +41,6 @@ const AROUND_POD = {
   created: { y: -28 },
   cross: { x: 17, y: -17, scale: 0.85 },
   count: { x: 26, y: 8, fontSize: 20 },
-  note: { x: -26, y: 5 },
 };
 const CONNECTIONS_OFFSET = { x: 20, y: 4 };
 const FAILED_OFFSET = { x: -68, y: -16 };
@@ -162,13 +161,12 @@ function isLeftOut(data: SpreadPicture, { name, isNew, isDeleted }: SpreadServer
   return !isNew && !isDeleted && isLopsided(data, now) && data.requests.every(({ server }) => server !== name);
 }
 
-function Server({ data, options, layout, now, server }: PartProps & { readonly server: SpreadServer }): ReactNode {
+function Server({ data, layout, now, server }: PartProps & { readonly server: SpreadServer }): ReactNode {
   const named = useNames();
   const { name, isNew, isDeleted } = server;
   const replaced = during(now, data.replacedAt, data.replacedAt + DROP_MILLIS);
   if (isNew && replaced === 0) return null;
   const own = data.requests.filter((request) => request.server === name);
-  const note = options.servers.find((other) => other.name === name)?.note;
   const count = own.filter((request) => doneAt(request) <= now).length;
   const isCrowded = data.servers.length > NAMED_PODS_MAX;
   const isIdle = isCrowded ? count === 0 : isLeftOut(data, server, now);
@@ -187,11 +185,6 @@ function Server({ data, options, layout, now, server }: PartProps & { readonly s
       {isCrowded || layout.columnWidth < POD.countedFromWidth ? null : (
         <text className="sheet-label sheet-ink" {...AROUND_POD.count} textAnchor="start">
           {count}
-        </text>
-      )}
-      {note === undefined ? null : (
-        <text className="sheet-label sheet-wait" {...AROUND_POD.note} textAnchor="end">
-          {note}
         </text>
       )}
     </g>

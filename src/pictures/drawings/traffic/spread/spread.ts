@@ -11,7 +11,7 @@ export interface SpreadOptions {
   /** What to say beside the last of them. */
   readonly notes?: readonly { readonly label: string }[];
   /** The names of Pods or Deployments. Each Pod responds with its name. */
-  readonly servers: readonly { readonly name: string; readonly note?: string }[];
+  readonly servers: readonly { readonly name: string }[];
   /** Draws only the requests of the commands that contain this text. */
   readonly only?: string;
 }
