@@ -131,7 +131,7 @@ questions:
       claim: A Pod gets variables for every Service in the cluster.
       disproof: The Pod has variables only for `early` and for the API server's Service, `kubernetes`. `late` was created after it started, and `other` is in another namespace.
     chapter: service-discovery
-    figure: CoreDNS responds
+    figure: which-name-server
     lab: service-discovery/use-names
     sources:
       - https://kubernetes.io/docs/concepts/containers/container-environment/
