@@ -1,21 +1,49 @@
-// The chapter "Your own service" tells what the drill finds in its manifests.
+// The chapter "Your own service" draws what the drill finds in its manifests on three days.
 import { DRILL_IDS, planDrills, runDrill } from "@workbook/labs";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { blocksOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { top } from "../structure/tree.ts";
 
-test("the ferry fails only the drain and the loss of a node, and gets a spread and a budget", () => {
-  const { text = "" } = readPages(top).find(({ id }) => id === "capstone") ?? {};
-  const manifests = blocksOf(text).find(({ title }) => title === "ferry.yaml")?.text ?? "";
-  const plan = planDrills({ files: { "ferry.yaml": manifests } });
+const { text } = readPages(top).find(({ id }) => id === "capstone")!;
+const COLUMNS = {
+  Release: "rollout",
+  "Bad release": "bad-release",
+  "Slow start": "slow-start",
+  Drain: "drain",
+  "Node loss": "node-loss",
+};
+const figure = parse(blocksOf(text).find((block) => block.text.startsWith("kind: fields"))!.text) as {
+  rows: { fields: { label: keyof typeof COLUMNS; note: string; tone: string }[] }[];
+};
+
+function planBefore(heading: string) {
+  const blocks = blocksOf(text.slice(0, text.indexOf(`{/* #${heading} */}`))).filter(
+    ({ title }) => title !== undefined,
+  );
+  const plan = planDrills({ files: Object.fromEntries(blocks.map((one) => [one.title, one.changed ?? one.text])) });
   if (plan.kind === "refused") throw new Error(JSON.stringify(plan.problems));
-  expect(plan.overview).toMatchObject({ contradictions: [], warnings: [], untried: [] });
-  // The chapter's storm of 4 requests a second, which gets four Pods, lies in this range.
-  expect(plan.overview.workloads[0]?.autoscaling).toMatchObject([{ facts: { minRate: 2.4, maxRate: 7.2 } }]);
-  const failures = DRILL_IDS.map((id) => runDrill(plan, "deployment/ferry", id)).filter(({ passed }) => !passed);
-  expect(failures.map(({ id, patch }) => [id, patch?.text])).toEqual([
-    ["drain", expect.stringMatching(/kind: PodDisruptionBudget[^]*maxUnavailable: 1/)],
-    ["node-loss", expect.stringContaining("topologySpreadConstraints")],
+  return plan;
+}
+
+test.each([
+  ["Monday", 0, "first-release"],
+  ["Tuesday", 1, "let-it-grow"],
+  ["Friday", 2, "drill"],
+])("the figure has the drill's verdicts on the manifests of %s", (_, row, nextHeading) => {
+  const plan = planBefore(nextHeading);
+  const drawn = figure.rows[row].fields.map(({ label, note, tone }) => [COLUMNS[label], `${note} ${tone}`]);
+  const found = DRILL_IDS.map((id) => [
+    id,
+    runDrill(plan, "deployment/ferry", id).passed ? "passes good" : "fails bad",
   ]);
+  expect(Object.fromEntries(drawn)).toEqual(Object.fromEntries(found));
+});
+
+test("Friday's manifests agree with each other, and their autoscaler covers the storm", () => {
+  const { overview } = planBefore("drill");
+  expect(overview).toMatchObject({ contradictions: [], warnings: [], untried: [] });
+  // The chapter's storm of 4 requests a second, which gets four Pods, lies in this range.
+  expect(overview.workloads[0]?.autoscaling).toMatchObject([{ facts: { minRate: 2.4, maxRate: 7.2 } }]);
 });

@@ -75,7 +75,7 @@ lost-at-the-end:
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
   options: [budget, delay, liveness]
   right: delay
-  section: checklist
+  section: first-release
 
 read-only:
   source: https://kubernetes.io/docs/concepts/storage/volumes/
@@ -127,7 +127,7 @@ review-budget:
 review-probes:
   options: [pause, delay, ready]
   right: ready
-  section: checklist
+  section: first-release
   run:
     cluster: { workers: 1 }
     commands:
