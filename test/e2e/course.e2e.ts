@@ -60,7 +60,7 @@ test("the home page resumes where the reader stopped, and the contents show what
   await expect(page.locator(`[data-chapter="${second.id}"]`)).toContainText(`${solvedLabs} of ${solvedLabs + 1} done`);
 
   await page.locator(".progress-link").click();
-  await expect(page.locator(".progress-head")).toContainText(/0 of \d+ levels solved/);
+  await expect(page.locator(".progress-head")).toContainText(/0 of \d+ done/);
   await page.locator(".progress-others summary", { hasText: "First steps" }).click();
   await page.getByRole("button", { name: "First steps Complete" }).click();
   await expect(page.getByRole("dialog", { name: /^First steps/ })).toContainText("solved");

@@ -31,3 +31,24 @@ test("the map keeps the rules of solved levels, prints them, and opens any level
   await page.locator('[data-chapter="components"] [aria-current]').click();
   await waitForLab(page, open!.id);
 });
+
+test("every row of the map reads from left to right, and the heading counts what the cards count @ci", async ({
+  page,
+}) => {
+  await page.goto("/progress/");
+  const cards = page.locator(".subject-map > li > .chapter-list-mark");
+  await expect(cards).toHaveCount(SUBJECTS.length);
+  const total = (await cards.allTextContents()).reduce((sum, text) => sum + Number(/ of (\d+)/.exec(text)![1]), 0);
+  await expect(page.locator(".progress-head b").first()).toHaveText(`0 of ${total} done`);
+
+  for (const width of [1280, 900, 390]) {
+    await page.setViewportSize({ width, height: 720 });
+    const stops = await page
+      .locator(".subject-road > li")
+      .evaluateAll((items) =>
+        items.map((item) => ({ x: item.getBoundingClientRect().x, y: Math.round(item.getBoundingClientRect().y) })),
+      );
+    expect(stops.length).toBe(total);
+    expect(stops.toSorted((a, b) => a.y - b.y || a.x - b.x)).toEqual(stops);
+  }
+});

@@ -14,7 +14,7 @@ async function expectNames(bench: Locator, list: string, names: string): Promise
 
 async function expectRecord(page: Page): Promise<void> {
   await page.goto("/progress/");
-  await expect(page.getByText("2 of 70 levels solved")).toBeVisible();
+  await expect(page.locator(".progress-head")).toContainText("2 of 82 done");
   const rowOf = (chapter: string) => page.locator(`li[data-chapter="${chapter}"] > .chapter-list-mark`);
   await expect(rowOf("termination")).toContainText("2 of 10 done");
   await expect(rowOf("first-steps")).toContainText("1 of 4 done");

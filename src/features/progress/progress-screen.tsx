@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { book } from "../../ui/contents/contents.ts";
 import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
 import { useProgress } from "../../ui/use-progress.ts";
+import { sumOf } from "./counts.ts";
 import { OwnHandIn } from "./hand-in/own-hand-in.tsx";
 import { RuleSheets } from "./map/rule-sheets.tsx";
 import { countSolved, mapSubject } from "./map/stops.ts";
@@ -32,7 +33,7 @@ export function ProgressScreen(): ReactNode {
         <div>
           <h1>{progressText.title()}</h1>
           <p>
-            <b>{progressText.levelsSolved(count)}</b>
+            <b>{progressText.doneOf(sumOf(subjects.map(({ result }) => result)))}</b>
             {count.solved === 0 ? ` · ${progressText.invitation()}` : null}
             {due === 0 ? null : (
               <>

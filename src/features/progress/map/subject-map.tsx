@@ -17,7 +17,7 @@ import "./subject-map.lazy.css";
 /** The hues of the subjects. They leave out red, which means failure, and green, which a complete subject gets. */
 const HUES = [220, 245, 268, 288, 305, 322, 55, 75, 95];
 
-/** The nine subjects along one winding road. */
+/** The nine subjects along one road. */
 export function SubjectMap({ subjects }: { readonly subjects: readonly MappedSubject[] }): ReactNode {
   return (
     <ol className="subject-map" aria-label={progressText.map()} data-pagefind-ignore="">
@@ -33,12 +33,7 @@ function Landmark({ subject, hue }: { readonly subject: MappedSubject; readonly 
   const { solved } = countSolved(levels);
   const id = subjectOf(chapter.id);
   return (
-    <li
-      style={{ "--hue": hue } as CSSProperties}
-      data-chapter={chapter.id}
-      data-complete={result.isComplete}
-      data-leads-on={stops.at(-1)?.isDone}
-    >
+    <li style={{ "--hue": hue } as CSSProperties} data-chapter={chapter.id} data-complete={result.isComplete}>
       <Link to={chapter.path} className="subject-map-picture" tabIndex={-1} aria-hidden="true">
         <Emblem name={emblemOf(chapter.id)} />
       </Link>
