@@ -61,7 +61,7 @@ classes-are-history:
     [[2]]
 networks-masks-and-cidr:
   source: 2os591
-  stale: 4z536a
+  stale: x7eafa
   linted: ksa9fl
   text: |-
     ## CIDR：前缀与子网掩码
@@ -166,7 +166,7 @@ plan-a-clusters-addresses:
     [[4]]
 special-addresses:
   source: 5lcxv1
-  stale: ellwkv
+  stale: iviibw
   linted: exvsa4
   text: |-
     ## 特殊地址：回环地址与 0.0.0.0
@@ -225,7 +225,7 @@ link-local:
     [[1]]
 private-addresses:
   source: zugy7p
-  stale: wlea2j
+  stale: r1yflk
   linted: rwxls2
   text: |-
     ## 私有地址
@@ -237,7 +237,7 @@ private-addresses:
     [[1]]
 read-the-error:
   source: q93sgq
-  stale: qnrlum
+  stale: yjgy18
   linted: bous4o
   text: |-
     ## No route to host，还是 connection refused？
@@ -279,7 +279,7 @@ read-the-error/explorable1.results.0.text:
   text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
 where-does-a-block-end:
   source: wb9ih9
-  stale: vf2vg3
+  stale: tex4hc
   linted: 6aonm8
   text: |-
     ## Service CIDR 重叠时
@@ -321,7 +321,7 @@ where-does-a-block-end/explorable1.results.0.text:
   text: '**响应的是 Service，而不是仓库服务器**，所以 `web` 看不到任何报错。'
 nodes-pods-and-services:
   source: yzex3s
-  stale: j8nm7c
+  stale: i0wj1r
   linted: 7w92xf
   text: |-
     ## 集群 CIDR、Pod CIDR 与 Service CIDR
@@ -355,7 +355,7 @@ nodes-pods-and-services/explorable1.results.0.text:
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
 the-node-that-gets-no-pod-cidr:
   source: wgam87
-  stale: a0an9q
+  stale: j441a6
   linted: tucbo0
   text: |-
     ## 集群 CIDR 该设多大

@@ -59,7 +59,7 @@ one-deletion-starts-two-independent-sequences:
     [[1]]
 prestop-hook:
   source: 4h98a5
-  stale: v73w21
+  stale: monlfr
   linted: eedo21
   text: |-
     ## 用 preStop 钩子推迟 SIGTERM
@@ -104,7 +104,7 @@ prestop-hook/explorable1.results.1.text:
   text: '**没有请求失败**。Pod 一直处理请求，等流量摘除之后才收到 SIGTERM。'
 count-the-lost-requests:
   source: b04uue
-  stale: xkh68k
+  stale: 4zcf1m
   linted: hnuowd
   text: |-
     ## 发布时为什么会丢请求
@@ -125,7 +125,7 @@ terminating:
     [[1]]
 the-grace-period:
   source: r33non
-  stale: 6y6web
+  stale: b3sgo7
   linted: ykpvuu
   text: |-
     ## 宽限期、SIGKILL 与退出码 137
