@@ -2,15 +2,7 @@
 import type { Picture } from "../../../../runtime/protocol/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
 import { outputsOf, sampleEvery, type ValueSpan } from "../../reading/samples.ts";
-import type { LaneTone } from "../lanes/model.ts";
-import { styleOf } from "./style.ts";
-
-export interface BarStyle {
-  readonly matches: string;
-  readonly tone: LaneTone;
-  readonly label?: string;
-  readonly isHollow?: boolean;
-}
+import { type BarStyle, styleOf } from "./style.ts";
 
 export interface OutputsOptions {
   readonly height?: number;
