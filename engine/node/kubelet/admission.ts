@@ -2,7 +2,8 @@
 import type { Node } from "../../api/generated/stored.ts";
 import type { Pod } from "./pod-type.ts";
 import { matchesRequired, requiredNodesOf } from "../../api/selectors/node-affinity.ts";
-import { milliValue, wholeValue } from "../../api/quantity.ts";
+import { podAmounts } from "../../api/pod-amounts.ts";
+import { formatQuantity, milliValue, wholeValue } from "../../api/quantity.ts";
 import { isTolerated } from "../../api/selectors/tolerations.ts";
 import { allocatableOf } from "./node/allocatable.ts";
 import { initContainersOf, isSidecar } from "./pod-spec.ts";
@@ -36,6 +37,7 @@ export function admit(
     checkNodeHealth(pod, health) ??
     checkSysctls(pod) ??
     checkResourcesFit(pod, others, settings) ??
+    checkExtendedResources(pod, others, node) ??
     checkNodeAffinity(pod, node) ??
     checkHostPorts(pod, others) ??
     checkTaints(pod, node)
@@ -150,6 +152,23 @@ export function checkResourcesFit(pod: Pod, others: ActivePods, settings: Kubele
     return insufficient("memory", { requested: requests.memoryBytes, used: memoryUsed, capacity: memoryBytes });
   }
   return undefined;
+}
+
+/** A resource that the node does not advertise is ignored. Source: predicate.go removeMissingExtendedResources. */
+function checkExtendedResources(pod: Pod, others: ActivePods, node: Node | undefined): PodRejection | undefined {
+  for (const [name, amount] of Object.entries(node?.status?.allocatable ?? {})) {
+    const requested = name.includes("/") ? requestOf(pod, name) : 0;
+    if (requested === 0) continue;
+    const used = others.list().reduce((sum, other) => sum + requestOf(other, name), 0);
+    const capacity = wholeValue(amount);
+    if (used + requested > capacity) return insufficient(name, { requested, used, capacity });
+  }
+  return undefined;
+}
+
+function requestOf({ spec }: Pod, resource: string): number {
+  const request = podAmounts({ spec }, "requests")[resource];
+  return request === undefined ? 0 : wholeValue(formatQuantity(request));
 }
 
 function insufficient(

@@ -16,6 +16,7 @@ import { mutatingAdmissionPolicy } from "./mutating-admission-policy/mutating-ad
 import { mutatingWebhook } from "./mutating-webhook/mutating-webhook.ts";
 import { persistentVolumeClaimResize } from "./persistent-volume-claim-resize/persistent-volume-claim-resize.ts";
 import type { Admission, AdmissionPlugin, WaitingForWebhook } from "./plugin.ts";
+import { podResizeValidator } from "./pod-resize-validator/pod-resize-validator.ts";
 import { podSecurity } from "./pod-security/pod-security.ts";
 import { podTopologyLabels } from "./pod-topology-labels/pod-topology-labels.ts";
 import { priority } from "./priority/priority.ts";
@@ -50,6 +51,7 @@ const admissionPlugins: readonly AdmissionPlugin[] = [
   certificateSubjectRestriction,
   defaultIngressClass,
   podTopologyLabels,
+  podResizeValidator,
   mutatingAdmissionPolicy,
   mutatingWebhook,
   validatingAdmissionPolicy,

@@ -9,7 +9,6 @@ import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { createRequest, getRequest, patchRequest, updateRequest } from "../../../api-client/requests.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import { allocatableOf } from "./allocatable.ts";
 import {
   LEASE_RENEW_MILLIS,
   LEASE_RENEW_QUIET_MILLIS,
@@ -19,6 +18,7 @@ import {
 } from "../constants.ts";
 import { nodeConditions } from "./conditions.ts";
 import { nodeFeatures } from "./features.ts";
+import { hasOutdatedResources, nodeResources, withdrawnResources } from "./resources.ts";
 import { log } from "../journal.ts";
 import { send } from "../send.ts";
 import type { KubeletState, ApiRequestPurpose, KubeletTurn } from "../state.ts";
@@ -55,27 +55,12 @@ export function nodeObject(state: KubeletState, now: Millis): Named<Node> {
 /** Source of texts and fields: test/parity/data/kubelet/42-pod-running-own-node-objects. */
 export function nodeStatus(state: KubeletState, now: Millis, previous: NodeStatus | undefined): NodeStatus {
   const { node } = state.settings;
-  const kibi = (bytes: number): string => `${Math.floor(bytes / 1024)}Ki`;
-  const cores = (milli: number): string => (milli % 1000 === 0 ? String(milli / 1000) : `${milli}m`);
-  const allocatable = allocatableOf(state.settings);
-  const common = { "hugepages-1Gi": "0", "hugepages-2Mi": "0", pods: String(node.podsMax) };
   return {
     addresses: [
       { type: "InternalIP", address: node.ip },
       { type: "Hostname", address: node.name },
     ],
-    allocatable: {
-      cpu: cores(allocatable.cpuMilli),
-      ...common,
-      "ephemeral-storage": "95551679124",
-      memory: kibi(allocatable.memoryBytes),
-    },
-    capacity: {
-      cpu: cores(node.cpuMilli),
-      ...common,
-      "ephemeral-storage": "103682900Ki",
-      memory: kibi(node.memoryBytes),
-    },
+    ...nodeResources(state.settings, previous),
     conditions: nodeConditions(state, now, previous?.conditions ?? []),
     daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
     ...nodeFeatures(state),
@@ -139,9 +124,11 @@ export function receiveNode(turn: KubeletTurn, informed: Informed<Node>): void {
   turn.state = { ...turn.state, nodes: informed.informer };
   turn.effects.push(...informed.effects);
   const object = informed.changes.at(-1)?.after;
-  if (object !== undefined) turn.state = { ...turn.state, node: { ...turn.state.node, object } };
+  if (object === undefined) return;
+  turn.state = { ...turn.state, node: { ...turn.state.node, object } };
   // The status loop compares the node with its own view, so a kubelet that was cut off corrects `Unknown` in its next round.
-  if (object?.status?.conditions?.some(({ status }) => status === "Unknown") === true) scheduleNodeStatus(turn);
+  const isUnknown = object.status?.conditions?.some(({ status }) => status === "Unknown") === true;
+  if (isUnknown || hasOutdatedResources(turn.state.settings, object.status)) scheduleNodeStatus(turn);
 }
 
 /** Writes the node's status: at the beginning, when something has changed, and every five minutes. */
@@ -153,10 +140,12 @@ export function reportNode(turn: KubeletTurn): void {
   if (before?.status === "True" && ready?.status === "False")
     log(turn, "NotReady", JSON.stringify(ready, CONDITION_FIELDS));
   const { name } = state.settings.node;
+  const removals = Object.fromEntries(withdrawnResources(object?.status).map((resource) => [resource, null]));
+  const body = { status: { ...status, allocatable: { ...status.allocatable, ...removals } } };
   send(
     turn,
     { kind: "node-status" },
-    patchRequest({ resource: NODES, name, subresource: "status" }, { dialect: "strategic", body: { status } }),
+    patchRequest({ resource: NODES, name, subresource: "status" }, { dialect: "strategic", body }),
   );
   if (state.settings.heartbeats === "once") return;
   turn.effects.push({ kind: "wake", key: "node", at: now + NODE_STATUS_MILLIS });
