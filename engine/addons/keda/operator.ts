@@ -1,7 +1,7 @@
 // Follows kedacore/keda: controllers/keda/scaledobject_controller.go, controllers/keda/hpa.go, pkg/scaling/executor/scale_scaledobjects.go, pkg/scaling/scale_handler.go,
 // pkg/common/message/message.go, `pkg/eventreason/eventreason.go`; not modeled: finalizers, transfer of an HPA, initialCooldownPeriod, other ways to pause.
 import type { HorizontalPodAutoscaler } from "../../api/generated/stored.ts";
-import { resourceKindOf } from "../../api/resource-kind.ts";
+import { groupOf, resourceOfKind } from "../../control-plane/controllers/library/rest-mapper.ts";
 import { createRequest, deleteRequest, getRequest, type Target, updateRequest } from "../../api-client/requests.ts";
 import { type Controller, listen, ownKey, watch } from "../../control-plane/controllers/controller.ts";
 import { dateOf, parseDate, printDate } from "../../control-plane/controllers/library/dates.ts";
@@ -160,11 +160,13 @@ function hpaNameOf({ metadata, spec }: ScaledObject): string {
   return spec.advanced?.horizontalPodAutoscalerConfig?.name ?? `keda-hpa-${metadata.name}`;
 }
 
-function targetOf({ metadata, spec }: ScaledObject): { readonly target: Target; readonly kind: string } | undefined {
+function* targetOf({
+  metadata,
+  spec,
+}: ScaledObject): Sync<{ readonly target: Target; readonly kind: string } | undefined> {
   const { apiVersion = "apps/v1", kind = "Deployment", name } = spec.scaleTargetRef;
-  const resourceKind = resourceKindOf(apiVersion, kind);
-  if (resourceKind === undefined) return undefined;
-  const resource = { group: resourceKind.group, version: resourceKind.version, plural: resourceKind.plural };
+  const resource = yield* resourceOfKind(groupOf(apiVersion), kind);
+  if (resource === undefined) return undefined;
   const target = { resource, namespace: metadata.namespace, name, subresource: "scale" };
   return { target, kind: `${apiVersion}.${kind}` };
 }
@@ -206,7 +208,7 @@ function* reconcileScaling(
 
 /** Fetches the target's scale subresource, or records a warning if there is none. */
 function* fetchScaleTarget(context: SyncContext): Sync<ScaleTarget | undefined> {
-  const found = targetOf(context.object);
+  const found = yield* targetOf(context.object);
   const response = found === undefined ? undefined : yield* send(getRequest(found.target));
   if (found !== undefined && response !== undefined && isSuccess(response))
     return { ...found, current: response.body as Scale };

@@ -4,6 +4,7 @@ import type { LabelSelector, MetricIdentifier, MetricSpec, MetricTarget } from "
 import { formatSelector, selectorOfObject } from "../../../api/selectors/label-selector.ts";
 import { formatQuantity, milliValue, type Quantity } from "../../../api/quantity.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
+import { groupOf } from "../library/rest-mapper.ts";
 import type { ApiRequest } from "../../../api/wire.ts";
 import { parseDate } from "../library/dates.ts";
 import { goSelector } from "../library/selector.ts";
@@ -215,7 +216,7 @@ function* objectProposal(context: MetricContext, source: ObjectMetric): Sync<Pro
 }
 
 function pluralOf({ apiVersion = "v1", kind }: ObjectMetric["describedObject"]): string {
-  const group = apiVersion.includes("/") ? apiVersion.split("/")[0] : "";
+  const group = groupOf(apiVersion);
   const plural = builtInKinds.find((row) => row.kind === kind && row.group === group)?.plural;
   return `${plural ?? `${kind.toLowerCase()}s`}${group === "" ? "" : `.${group}`}`;
 }

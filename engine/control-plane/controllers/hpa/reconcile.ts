@@ -1,6 +1,5 @@
 // After kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go.
 import type { HorizontalPodAutoscaler, Pod } from "../../../api/generated/stored.ts";
-import { builtInKinds } from "../../../api/resource-kind.ts";
 import { parseLabelSelector, matchesLabels } from "../../../api/selectors/label-selector.ts";
 import { getRequest, type Target, updateRequest } from "../../../api-client/requests.ts";
 import { get, keys, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
@@ -21,6 +20,7 @@ import {
   recordNote,
   errorMessageOf,
 } from "../library/sync.ts";
+import { groupOf, resourceOfKind } from "../library/rest-mapper.ts";
 import { plainPods } from "../library/watched.ts";
 import { DOWNSCALE_WINDOW_MILLIS, type History, limitReplicas, NO_HISTORY, type HpaConditionFields } from "./limits.ts";
 import { type MetricContext, proposeReplicas, type Proposal, type MetricFailure } from "./metrics.ts";
@@ -127,21 +127,21 @@ function setReplicaStatus(
   draft.hpa = { ...draft.hpa, status };
 }
 
-function targetOf(autoscaler: HorizontalPodAutoscaler): Target | undefined {
-  const { apiVersion = "v1", kind, name } = autoscaler.spec.scaleTargetRef;
-  const group = apiVersion.includes("/") ? apiVersion.split("/")[0] : "";
-  const row = builtInKinds.find((candidate) => candidate.kind === kind && candidate.group === group);
-  if (row === undefined) return undefined;
-  const resource = { group: row.group, version: row.version, plural: row.plural };
-  return { resource, namespace: autoscaler.metadata.namespace, name, subresource: "scale" };
+function* targetOf({ metadata, spec }: HorizontalPodAutoscaler): Sync<Target | undefined> {
+  const { apiVersion = "", kind, name } = spec.scaleTargetRef;
+  const resource = yield* resourceOfKind(groupOf(apiVersion), kind);
+  return resource && { resource, namespace: metadata.namespace, name, subresource: "scale" };
 }
 
 function* autoscale(draft: HpaDraft, key: string, controllerContext: ControllerContext<Memory>): Sync<void> {
-  const target = targetOf(draft.hpa);
+  const target = yield* targetOf(draft.hpa);
   const response = target === undefined ? undefined : yield* send(getRequest(target));
   if (target === undefined || response === undefined || !isSuccess(response)) {
-    const { kind } = draft.hpa.spec.scaleTargetRef;
-    const cause = response === undefined ? `no matches for kind "${kind}" in group ""` : errorMessageOf(response);
+    const { apiVersion = "", kind } = draft.hpa.spec.scaleTargetRef;
+    const cause =
+      response === undefined
+        ? `no matches for kind "${kind}" in group "${groupOf(apiVersion)}"`
+        : errorMessageOf(response);
     yield* recordEvent({ object: draft.hpa, type: "Warning", reason: "FailedGetScale", message: cause });
     const message = `the HPA controller was unable to get the target's current scale: ${cause}`;
     setCondition(draft, { type: "AbleToScale", status: "False", reason: "FailedGetScale", message });

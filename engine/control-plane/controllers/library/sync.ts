@@ -122,13 +122,15 @@ export function objectOf<Kind extends KubernetesObject = StoredObject>(response:
 export function errorStatusOf(response: ApiResponse): Status {
   const status = response.body as Status | undefined;
   if (status !== undefined && status.kind === "Status") return status;
+  // client-go words the error itself if a path has no handler. Source: apimachinery errors.NewGenericServerResponse.
+  const isMissing = response.code === 404;
   return {
     kind: "Status",
     apiVersion: "v1",
     metadata: {},
     status: "Failure",
-    message: "dial tcp: connect: connection refused",
-    reason: "ServiceUnavailable",
+    message: isMissing ? "the server could not find the requested resource" : "dial tcp: connect: connection refused",
+    reason: isMissing ? "NotFound" : "ServiceUnavailable",
     code: response.code,
   };
 }
