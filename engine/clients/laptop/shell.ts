@@ -10,12 +10,14 @@ import {
   type MutableShell,
   exited,
   isExited,
+  isShell,
   type Process,
   type Shell,
   type DescriptorTarget,
 } from "../../foundations/posix/shell/state.ts";
 import type { NodeOf } from "../../foundations/posix/shell/syntax.ts";
 import { setText } from "../../foundations/posix/shell/variables.ts";
+import { receiveSignal } from "../../foundations/posix/shell/receive-signal.ts";
 import { codeOfSignal } from "../../foundations/posix/signals.ts";
 import { completedSteps } from "../../foundations/posix/tool.ts";
 import { LAPTOP_BUILT_INS, withoutCompletion } from "./built-ins.ts";
@@ -152,7 +154,7 @@ function hostOf(line: RunningLine, machine: () => Machine): Host {
     moment: () => programs.waits,
     newPid: () => line.nextPid++,
     locate: (name) => (tools.has(name) ? `/usr/bin/${name}` : undefined),
-    signal: ({ pid }, name) => exited(pid, codeOfSignal(name)),
+    signal: (job, name) => (isShell(job) ? receiveSignal(job, name, false) : exited(job.pid, codeOfSignal(name))),
     stepsMax: () => STEPS_MAX,
     exhausted: () => halt(machine(), "a loop that never waits; put a sleep into it"),
     print: (target, text) => print(line, machine(), target, text),

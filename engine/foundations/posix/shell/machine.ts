@@ -4,7 +4,7 @@ import { codeOfSignal } from "../signals.ts";
 import type { HostSteps } from "../tool.ts";
 import { runCommand } from "./command.ts";
 import { enter } from "./enter.ts";
-import { pushCommand, finishCommand, setForeground, restoreFrame } from "./frames.ts";
+import { pushCommand, finishCommand, setForeground, restoreFrame, unwind } from "./frames.ts";
 import type { Host, Machine, Session } from "./host.ts";
 import { parseIn } from "./parser.ts";
 import { advancePipeline } from "./pipeline.ts";
@@ -52,7 +52,7 @@ function* run(shell: MutableShell, machine: Machine): HostSteps<Process> {
     counted = session.steps;
     if (session.halted !== undefined) return exited(shell.pid, session.halted);
     if (shell.child !== undefined || session.steps >= session.yieldAt) return shell;
-    if (shell.pending.length > 0) beginPendingTrap(shell);
+    if (shell.pending.length > 0) handlePendingSignal(shell, session);
     const frame = shell.frames.pop();
     const result =
       frame === undefined ? yield* handleEmptyStack(shell, machine) : yield* executeFrame(shell, machine, frame);
@@ -84,15 +84,22 @@ function* advanceBackground(shell: MutableShell, machine: Machine): HostSteps<vo
   shell.background = background;
 }
 
-/** A trapped signal interrupts `wait`. Source: POSIX.1-2024, 2.12. */
-function beginPendingTrap(shell: MutableShell): void {
+function handlePendingSignal(shell: MutableShell, session: Session): void {
   const [signal = "", ...pending] = shell.pending;
+  shell.pending = pending;
+  if (get(shell.traps, signal) !== undefined) return beginSignalTrap(shell, signal);
+  shell.typed = undefined;
+  unwind(shell, 0, session);
+  if (signal === "INT") shell.status = codeOfSignal(signal);
+}
+
+/** A trapped signal interrupts `wait`. Source: POSIX.1-2024, 2.12. */
+function beginSignalTrap(shell: MutableShell, signal: string): void {
   const top = shell.frames.at(-1);
   if (top?.kind === "run" && top.words[0] === "wait") {
     shell.frames.pop();
     shell.status = codeOfSignal(signal);
   }
-  shell.pending = pending;
   beginTrap(shell, signal);
 }
 
@@ -108,13 +115,14 @@ function* handleEmptyStack(shell: MutableShell, machine: Machine): HostSteps<Fra
   if (get(shell.traps, "EXIT") !== undefined) {
     beginTrap(shell, "EXIT");
     shell.traps = remove(shell.traps, "EXIT");
+    shell.isExiting = true;
     shell.replacesShell = false;
     return undefined;
   }
   const orphans = shell.background.filter((process) => !isExited(process));
   // The reader of a pipe waits for every writer.
   if (orphans.some((process) => isShell(process) && pipeOf(process.routes.stdout) !== undefined)) return "blocked";
-  return { ...exited(shell.pid, shell.status), ...(orphans.length === 0 ? {} : { orphans }) };
+  return { ...exited(shell.pid, shell.fatalCode ?? shell.status), ...(orphans.length === 0 ? {} : { orphans }) };
 }
 
 function* executeFrame(shell: MutableShell, machine: Machine, frame: ShellFrame): HostSteps<FrameOutcome> {

@@ -48,8 +48,12 @@ export interface Shell<Child extends Process = Process> {
   /** The foreground process: the shell continues when it has exited. */
   readonly child: Child | undefined;
   readonly background: readonly Child[];
-  /** Trapped signals that wait for the foreground process to exit. */
+  /** Caught signals that wait for the foreground process to exit. One without a trap ends the shell. */
   readonly pending: readonly string[];
+  /** It has begun its EXIT trap. */
+  readonly isExiting?: boolean | undefined;
+  /** The exit code that a signal has decided, whatever the EXIT trap does. */
+  readonly fatalCode?: number | undefined;
   /** Set if this is a pipeline: the pipes between its stages, which are in `background`. */
   readonly links?: readonly number[] | undefined;
   /** All open pipes, which the outermost shell keeps between two steps of the world. */
@@ -213,6 +217,8 @@ export function subshellOf(shell: Shell, node: Syntax, routes: DescriptorTable =
     background: [],
     pending: [],
     traps: null,
+    isExiting: undefined,
+    fatalCode: undefined,
     replacesShell: false,
     spent: 0,
     busyRounds: 0,

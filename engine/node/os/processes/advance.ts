@@ -1,6 +1,5 @@
 import { logApacheSignal } from "./apache-log.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import { get } from "../../../foundations/kernel/sorted-map.ts";
 import { launch } from "./launch.ts";
 import { logShutdown, logSignal } from "../../applications/nginx/signals.ts";
 import { reload, signalWorker } from "../../applications/nginx/workers.ts";
@@ -11,6 +10,7 @@ import { advanceCapture } from "../shell/capture-task.ts";
 import { advanceJob } from "../shell/node-jobs.ts";
 import { advanceRemote } from "../shell/remote.ts";
 import { advanceShell, shellNextAt } from "../shell/shell.ts";
+import { receiveSignal } from "../../../foundations/posix/shell/receive-signal.ts";
 import { codeOfSignal } from "../../../foundations/posix/signals.ts";
 import {
   type TaskContext,
@@ -85,8 +85,6 @@ export function signal(task: Task, name: string, context: TaskContext, isInit: b
   if (task.kind === "exited" || isIgnored(task, name) || context.delivery?.worker !== undefined) return task;
   if (name === "KILL") return exited(task.pid, 137);
   if (task.kind === "server") return signalOtherServer(task, name, context, isInit);
-  // A shell or client whose terminal is gone ends.
-  if (name === "HUP" && readsTerminal(task)) return exited(task.pid, 0);
   if (task.kind === "shell") return signalShell(task, name, context, isInit);
   return isInit ? task : exited(task.pid, codeOfSignal(name));
 }
@@ -116,20 +114,17 @@ function isIgnored(task: Task, name: string): boolean {
   );
 }
 
-function readsTerminal(task: Task): boolean {
-  return task.kind === "shell"
-    ? task.typed !== undefined
-    : task.kind === "wait" && (task.session !== undefined || task.isChrootShell === true);
+function signalShell(shell: ShellTask, name: string, context: TaskContext, isInit: boolean): Task {
+  const bounded = shell.child === undefined ? shell : { ...shell, child: untilIterationEnds(shell.child, context) };
+  const after = receiveSignal(bounded, name, isInit);
+  if (after === bounded) return shell;
+  if (after.kind === "exited") return exited(after.pid, after.code);
+  return after.child === undefined ? advanceShell(after, context) : after;
 }
 
-function signalShell(shell: ShellTask, name: string, context: TaskContext, isInit: boolean): Task {
-  const trap = get(shell.traps, name);
-  if (trap === "") return shell;
-  if (trap === undefined) return isInit ? shell : exited(shell.pid, codeOfSignal(name));
-  const { child } = shell;
-  const signaled = { ...shell, pending: [...shell.pending, name] };
-  if (child === undefined) return advanceShell(signaled, context);
-  if (child.kind !== "wait" || child.periodMillis === undefined) return signaled;
-  const rounds = Math.floor((context.now - child.since) / child.periodMillis) + 1;
-  return { ...signaled, child: { ...child, until: child.since + rounds * child.periodMillis } };
+/** One wait stands for all iterations of an idle loop. */
+function untilIterationEnds(task: Task, { now }: TaskContext): Task {
+  if (task.kind !== "wait" || task.periodMillis === undefined) return task;
+  const rounds = Math.floor((now - task.since) / task.periodMillis) + 1;
+  return { ...task, until: task.since + rounds * task.periodMillis };
 }

@@ -1,5 +1,5 @@
 // Built-ins for signals and background processes.
-import { unwind } from "../frames.ts";
+import { receiveSignal } from "../receive-signal.ts";
 import { get, keys, remove, set } from "../../../kernel/sorted-map.ts";
 import { codeOfSignal, SIGNAL_NUMBERS, signalNamed, signalProblem } from "../../signals.ts";
 import { joinLines, quotedWords, type HostSteps } from "../../tool.ts";
@@ -70,23 +70,12 @@ function pidOf({ pid, leader }: BuiltInCall["shell"]): number {
   return pid === 1 ? leader : pid;
 }
 
-/** `kill $$`. The host decides what happens to the first process of a container. */
+/** `kill $$` */
 function signalItself({ shell, machine }: BuiltInCall, signal: string): BuiltInOutcome {
-  if (get(shell.traps, signal) !== undefined) {
-    shell.pending = [...shell.pending, signal];
-    return 0;
-  }
-  if (
-    pidOf(shell) === 1 ||
-    machine.host.isForeign?.(shell.pid) === true ||
-    ["CHLD", "CONT", "URG", "WINCH"].includes(signal)
-  )
-    return "declined";
-  if (signal === "KILL" || shell.shellIdentity.dialect !== "bash") shell.traps = null;
-  shell.typed = undefined;
-  unwind(shell, 0, machine.session);
-  shell.status = codeOfSignal(signal);
-  return "continued";
+  if (get(shell.traps, signal) === undefined && machine.host.isForeign?.(shell.pid) === true) return "declined";
+  const after = receiveSignal(shell, signal, pidOf(shell) === 1);
+  Object.assign(shell, isExited(after) ? { pending: [signal], traps: null, fatalCode: after.code } : after);
+  return 0;
 }
 
 /** Signals for the shell's own background processes and traps arrive at once. All others are left to the host's `kill`. */
