@@ -1,4 +1,5 @@
 // The state of a node's container runtime.
+import type { AttachedLine } from "../foundations/posix/session-state.ts";
 import type { NodeSystem } from "./os/system/system.ts";
 import type { NotSimulated } from "../foundations/kernel/not-simulated.ts";
 import type { KubeletService } from "./os/system/kubelet-unit.ts";
@@ -224,6 +225,8 @@ export interface ExecCommand {
   readonly gap?: string;
   /** It is a lifecycle hook. */
   readonly isHook?: true;
+  /** It runs a line of a session that is attached to the main process. */
+  readonly attached?: AttachedLine;
 }
 
 export interface ProbeWatch {

@@ -1,5 +1,6 @@
 // A shell that the learner starts within a session: `sudo -i`, `bash`, `ip netns exec blue bash`, `nsenter -t PID -n`, `chroot /host`.
 import type { Inside } from "../library/command.ts";
+import { setsTrap } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
 
 export const AS_ROOT: RegExp = /^(?:sudo +-[is]|(?:sudo +)?su(?: +-)?(?: +root)?)$/;
@@ -36,12 +37,15 @@ export function isLogin(line: string): boolean {
   return /-(?!s)/.test(line);
 }
 
-/** Builds the script that runs a line in the session, after replaying the earlier lines of each enclosing shell. */
+/** Builds the script that runs a line in the session, after replaying the earlier lines of each enclosing shell, without its traps. */
 export function scriptFor({ lines, outer, carrier }: Inside, line: string): string {
   const script = [...lines, line].join("\n");
   return outer === undefined
     ? script
-    : scriptFor(outer, carrier === undefined ? script : `${carrier} ${quotedWords([script])}`);
+    : scriptFor(
+        { ...outer, lines: outer.lines.filter((earlier) => !setsTrap(earlier)) },
+        carrier === undefined ? script : `${carrier} ${quotedWords([script])}`,
+      );
 }
 
 /** The session that the learner has opened from the laptop. */

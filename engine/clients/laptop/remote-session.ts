@@ -8,8 +8,13 @@ import type { Command, CommandAnswer, CommandAsk, Inside, ShellMemory } from "..
 import { splitSessionTrailer } from "../../foundations/formats/client-session.ts";
 import { afterTurn, clientCommand, turnArgument } from "./session-client.ts";
 import { nestedShell, outermost, scriptFor } from "./nested-shell.ts";
-import { REPORT_STATE, restoreStatus, splitStateReport } from "../../foundations/posix/session-state.ts";
-import { commandsToReplay, computedNamesIn } from "./session-state.ts";
+import {
+  type AttachedLine,
+  REPORT_STATE,
+  restoreStatus,
+  splitStateReport,
+} from "../../foundations/posix/session-state.ts";
+import { commandsToReplay, computedNamesIn, mayExit, setsTrap } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
 import { HISTORY_SEPARATOR, HISTORY_VARIABLE } from "../../foundations/posix/shell/built-ins/history.ts";
 
@@ -41,18 +46,29 @@ function* printExitMessage({ farewell }: Inside, status: number): Command {
 }
 
 /** Builds the ssh or kubectl command line that runs a typed line in the session. */
-function remoteCommandLine(line: string, inside: Inside, status: number): string {
+function remoteCommandLine(
+  line: string,
+  inside: Inside,
+  { status, ...marks }: { readonly status: number } & AttachedLine,
+): string {
   const { words, containerId } = outermost(inside);
   if (words[0] === "ssh" && SLEEP_COMMAND.test(line)) return line;
   const usesEarlierJobs = words[0] !== "ssh" && EARLIER_JOB.test(line) && !/[^&>]&(?![&>])/.test(line);
   const notice = "echo 'sh: not simulated: the jobs of earlier lines here; find them with ps' >&2";
-  // kubectl has a closing message only when it has attached.
-  const kind = words[0] !== "ssh" && inside.farewell !== undefined ? "attached" : "own";
+  const attached = { ...marks, ...(inside.outer && { isNested: true as const }) };
   const script = scriptFor(
     inside,
-    [...(usesEarlierJobs ? [notice] : []), restoreStatus(status, kind), line].join("\n"),
+    [...(usesEarlierJobs ? [notice] : []), restoreStatus(status, isAttached(inside) ? attached : undefined), line].join(
+      "\n",
+    ),
   );
   return `${containerId === undefined ? "" : `WORKBOOK_CONTAINER=${containerId} `}${quotedWords([...words, script])}`;
+}
+
+/** kubectl has a closing message only when it has attached. */
+function isAttached(inside: Inside): boolean {
+  const { words, farewell } = outermost(inside);
+  return words[0] !== "ssh" && farewell !== undefined;
 }
 
 interface SessionContext {
@@ -71,37 +87,37 @@ export function* runSessionLine(
   run: (line: string) => Command,
 ): Command {
   const { inside: _left, ...outside } = memory;
-  const first = outermost(inside);
   function* saveSession(next: Inside | undefined, status: number): Command {
     yield { kind: "keep", memory: { ...outside, status, ...(next === undefined ? {} : { inside: next }) } };
     return status;
   }
   function* returnToLaptop(status: number): Command {
     yield* saveSession(undefined, status);
-    const exitCode = yield* printExitMessage(first, first.after === undefined ? status : 0);
-    return first.after === undefined ? exitCode : yield* run(first.after);
+    return yield* endSession(outermost(inside), status, run);
   }
+  const leaveShell = (code: number): Command =>
+    inside.outer === undefined ? returnToLaptop(code) : saveSession(inside.outer, code);
   const client = clientCommand(line, inside);
   const exitMatch = client === undefined ? EXIT_COMMAND.exec(line) : null;
   const code = Number(exitMatch?.[1] ?? memory.status);
-  if (exitMatch !== null)
-    return yield* inside.outer === undefined ? returnToLaptop(code) : saveSession(inside.outer, code);
+  if (exitMatch !== null && !watchesEveryLine(inside)) return yield* leaveShell(code);
+  const command = exitMatch === null ? line : `exit ${code}`;
   const nested = nestedShell(line, inside);
   const script =
-    client === undefined ? withStateReport(line) : `${client} ${quotedWords([turnArgument(line, inside)])}`;
-  const observed: LineObservations = {
-    jobs: [],
-    isDisconnected: false,
-    isGone: false,
-    streams: 0,
-    capturedOutput: client === undefined ? undefined : "",
-  };
-  const status = yield* relayCommand(
-    run(remoteCommandLine(nested === undefined ? script : ":", nested ?? withHistory(inside, history), memory.status)),
-    observed,
-    inside,
-  );
+    client === undefined
+      ? withStateReport(nested === undefined ? command : ":", inside)
+      : `${client} ${quotedWords([turnArgument(line, inside)])}`;
+  const observed = newObservations(client === undefined ? undefined : "");
+  // A password is not echoed.
+  const typed = inside.client?.state.awaits === undefined ? line : "";
+  const remoteLine = remoteCommandLine(script, nested ?? withHistory(inside, history), {
+    status: memory.status,
+    typed,
+  });
+  const status = yield* relayCommand(run(remoteLine), observed, inside);
   if (yield* hasEnded({ line, inside, status }, observed, run)) return yield* returnToLaptop(KILLED);
+  const hasExited = client === undefined && observed.report === undefined && mayExit(command);
+  if (hasExited && !observed.isDisconnected) return yield* leaveShell(status);
   const { text, session } = splitSessionTrailer(observed.capturedOutput ?? "");
   if (text !== "") yield { kind: "print", to: "stdout", text };
   const next =
@@ -109,6 +125,24 @@ export function* runSessionLine(
   return yield* next === undefined
     ? returnToLaptop(status)
     : saveSession(observed.isDisconnected ? undefined : next, status);
+}
+
+/** An attached container ends with its session. Its exit code is not sent to an attached client. */
+function* endSession(first: Inside, status: number, run: (line: string) => Command): Command {
+  if (!isAttached(first)) return yield* printExitMessage(first, status);
+  const lastLine = remoteCommandLine(":", { ...first, lines: [] }, { status, exitCode: status });
+  yield* relayCommand(run(lastLine), newObservations(""), first);
+  yield* printExitMessage(first, 0);
+  return first.after === undefined ? 0 : yield* run(first.after);
+}
+
+/** A container's log needs each prompt, and an EXIT trap must run when the session ends, but not after each line. */
+function watchesEveryLine(inside: Inside): boolean {
+  return isAttached(inside) || inside.lines.some(setsTrap);
+}
+
+function newObservations(capturedOutput: string | undefined): LineObservations {
+  return { jobs: [], isDisconnected: false, isGone: false, streams: 0, capturedOutput };
 }
 
 function withHistory(inside: Inside, history: SessionContext["history"]): Inside {
@@ -119,9 +153,10 @@ function withHistory(inside: Inside, history: SessionContext["history"]): Inside
   };
 }
 
-function withStateReport(line: string): string {
+function withStateReport(line: string, inside: Inside): string {
   const names = computedNamesIn(line);
-  return names.length === 0 ? line : `${line}\n${REPORT_STATE} ${names.join(" ")}`;
+  const needsReport = names.length > 0 || watchesEveryLine(inside) || mayExit(line) || setsTrap(line);
+  return needsReport ? `${line}\n${[REPORT_STATE, ...names].join(" ")}` : line;
 }
 
 interface CompletedLine {
@@ -139,7 +174,10 @@ function afterLine(
   // The node may give a new job the pid of one that has ended.
   const adoptions = jobs.map((pid) => `${ADOPT} ${pid}`);
   const earlier = inside.lines.filter((replayed) => !adoptions.includes(replayed));
-  return { ...inside, lines: [...earlier, ...new Set(adoptions), ...commandsToReplay(line, status, report)] };
+  return {
+    ...inside,
+    lines: [...earlier, ...new Set(adoptions), ...commandsToReplay(line, status, report === "" ? undefined : report)],
+  };
 }
 
 /** Whether the container had ended before the line, or has ended because of it. */
@@ -159,8 +197,8 @@ function* hasEnded(
     return observed.isGone;
   const later: LineObservations = { ...observed, jobs: [] };
   return (
-    (yield* relayCommand(run(remoteCommandLine("sleep 2", outermost(inside), 0)), later, inside)) === KILLED ||
-    later.isGone
+    (yield* relayCommand(run(remoteCommandLine("sleep 2", outermost(inside), { status: 0 })), later, inside)) ===
+      KILLED || later.isGone
   );
 }
 

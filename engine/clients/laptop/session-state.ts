@@ -1,10 +1,11 @@
 // What a line of a session leaves for later lines. Constant settings are replayed as they were typed. A line that computes
 // a value, which could differ or have effects the next time, has its shell report the result.
+import { parseIn } from "../../foundations/posix/shell/parser.ts";
 import { tokenize } from "../../foundations/posix/shell/tokens.ts";
 
 /** Matches a command whose effect later lines depend on: a directory change, a setting or an assignment. */
 const STATEFUL_COMMAND =
-  /^\s*(?:(?:cd|export|unset|alias|set|declare)\b|\w+(?:\[.*\])?\+?=(?:\([^()]*\)|'[^']*'|"[^"]*"|[^\s'"])*\s*$)/;
+  /^\s*(?:(?:cd|export|unset|alias|set|declare|trap(?= +(?!-[lp]\b)\S))\b|\w+(?:\[.*\])?\+?=(?:\([^()]*\)|'[^']*'|"[^"]*"|[^\s'"])*\s*$)/;
 
 /** A line that only defines a function. */
 const FUNCTION = /^\s*[\w-]+\s*\(\)\s*\{[^]*\}\s*$/;
@@ -20,6 +21,15 @@ export function computedNamesIn(line: string): readonly string[] {
   const assigned = [...line.matchAll(ASSIGNED_NAME)].map(([, name = ""]) => name);
   const read = [...line.matchAll(READ_NAMES)].flatMap(([, words = ""]) => words.match(/(?<= )[A-Za-z_]\w*/g) ?? []);
   return [...new Set([...assigned, ...read, ...(CHANGE_DIRECTORY.test(line) ? ["PWD"] : [])])];
+}
+
+/** Whether a line has `exit` outside quotes. A line with a syntax error does not run at all. */
+export function mayExit(line: string): boolean {
+  return /(?:^|[\s;&|{])exit\b/.test(line.replaceAll(/'[^']*'|"[^"]*"/g, "")) && !("problem" in parseIn("bash", line));
+}
+
+export function setsTrap(line: string): boolean {
+  return /(?:^|[;&\n])\s*trap /.test(line);
 }
 
 /** A command whose effect a report includes. */

@@ -9,9 +9,19 @@ import {
   type ToRuntime,
   holdsNetwork,
 } from "./cri.ts";
+import { attachedLineOf } from "../../foundations/posix/session-state.ts";
+import { withEcho } from "./attached-lines.ts";
 import { describedImage, imageOn, needsDescription, withImage, withoutImages } from "./image-store.ts";
 import { pull } from "./pull.ts";
-import { beginStop, commandReply, deliverSignals, reply, settleContainer, wakeFor } from "./lifecycle.ts";
+import {
+  beginStop,
+  commandReply,
+  deliverSignals,
+  endAttachedSession,
+  reply,
+  settleContainer,
+  wakeFor,
+} from "./lifecycle.ts";
 import { execProblem } from "./main-process.ts";
 import { durationOf } from "./call-durations.ts";
 import { gapOf } from "./gaps.ts";
@@ -324,6 +334,9 @@ function exec(
       "rpc error: code = Unknown desc = failed to exec in container: container is in CONTAINER_EXITED state";
     return { state, effects: [reply(moment.from, id, { kind: "error", reason: "Exited", message })] };
   }
+  const attached = attachedLineOf(command.at(-1) ?? "");
+  if (attached?.exitCode !== undefined)
+    return endAttachedSession(state, container, { id, code: attached.exitCode }, moment);
   let problem = "";
   const runIn = isHook === true ? inContainer : visitContainer;
   const result = runIn(state, container, moment.now, (context) => {
@@ -343,10 +356,12 @@ function exec(
     ...typing,
     ...streaming,
     ...(isHook && { isHook }),
+    ...(attached && { attached }),
     ...gapOf(result.context),
   };
   const { sent } = result.context;
-  const changed = adoptOrphansAndOutput(result.container, moment.from, result.task, result.context.log);
+  const echoed = withEcho(result.container, attached, moment.now);
+  const changed = adoptOrphansAndOutput(echoed, entry, result.task, result.context);
   if (result.task.kind === "exited") {
     const after = deliverSignals(result.state, changed, sent, moment);
     const wakes = changed.commands === container.commands || sent.length > 0 ? [] : wakeFor(changed, moment.now);

@@ -363,6 +363,8 @@ export interface LogLine {
   readonly isOpen?: boolean;
   /** It was written to the output of PID 1, so it belongs in the container's log even if another process wrote it. */
   readonly isMain?: true;
+  /** It is typed input, which a client with a terminal has already shown. */
+  readonly isEcho?: true;
 }
 
 /** The action of a probe, without its schedule. The runtime performs it for the kubelet. */

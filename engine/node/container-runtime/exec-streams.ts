@@ -1,7 +1,8 @@
 // Streams the input and output of exec commands. Follows containerd 2.1 internal/cri/server/container_exec.go.
-import type { Address, Effect } from "../../foundations/kernel/process.ts";
+import type { Effect } from "../../foundations/kernel/process.ts";
 import { forEach, set } from "../../foundations/kernel/sorted-map.ts";
 import type { ToWatch } from "./cri.ts";
+import { withAttachedOutput } from "./attached-lines.ts";
 import { outputsOf, textOf } from "./log-text.ts";
 import { type ExecCommand, type Container, type RuntimeState, withLog } from "../state.ts";
 import type { TaskContext, Task } from "../os/processes/task.ts";
@@ -64,11 +65,19 @@ export function feedTypedInput({ task, typed }: Pick<ExecCommand, "task" | "type
     const terminated = isEnd && buffered !== "" && !buffered.endsWith("\n") ? `${buffered}\n` : buffered;
     return { ...task, typed: { ...task.typed, text: terminated, isOver: isEnd, isWaiting: false } };
   }
-  const child = task.child === undefined ? undefined : context.tools.signal(task.child, "INT", context, false);
+  const child = task.child === undefined ? undefined : interruptGroup(task.child, context);
   // The rest of the interrupted line is skipped, unless the running program catches the signal.
   const shell = { ...task, frames: [...task.frames] };
   if (child === undefined || child.kind === "exited") unwind(shell, 0, undefined);
   return { ...shell, child, status: 130, typed: { ...task.typed, text: "", isWaiting: false } };
+}
+
+/** A terminal interrupts every foreground process. A shell whose child ends gets the signal with nothing to wait for. */
+function interruptGroup(task: Task, context: TaskContext): Task {
+  const interrupt = (target: Task): Task => context.tools.signal(target, "INT", context, false);
+  if (task.kind !== "shell" || task.child === undefined) return interrupt(task);
+  const child = interruptGroup(task.child, context);
+  return interrupt({ ...task, child: child.kind === "exited" ? undefined : child });
 }
 
 /**
@@ -76,18 +85,27 @@ export function feedTypedInput({ task, typed }: Pick<ExecCommand, "task" | "type
  */
 export function adoptOrphansAndOutput(
   container: Container,
-  caller: Address,
+  { caller, attached }: Pick<ExecCommand, "caller" | "attached">,
   task: Task,
-  log: TaskContext["log"],
+  { log, now }: TaskContext,
 ): Container {
   const lines = log.filter(({ isMain }) => isMain === true);
   if (lines.length > 0) log.splice(0, log.length, ...log.filter(({ isMain }) => isMain === undefined));
   const orphans = (task.kind === "exited" ? task.orphans : undefined) ?? [];
   const adopted = orphans
     .filter((orphan) => orphan.kind !== "wait" || orphan.isAttached === undefined)
-    .map((orphan) => ({ call: -orphan.pid, caller, task: orphan, log: [], until: undefined, isLeft: true }));
-  return withLog(
+    .map((orphan) => ({
+      call: -orphan.pid,
+      caller,
+      task: orphan,
+      log: [],
+      until: undefined,
+      isLeft: true,
+      ...(attached && { attached }),
+    }));
+  const changed = withLog(
     adopted.length === 0 ? container : { ...container, commands: [...container.commands, ...adopted] },
     lines,
   );
+  return attached === undefined || attached.isHidden === true ? changed : withAttachedOutput(changed, log, now);
 }

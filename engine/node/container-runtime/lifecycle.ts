@@ -59,6 +59,20 @@ export function receiveTyped(
   return settleContainer(result.state, withLog({ ...result.container, main: result.task }, result.context.log), moment);
 }
 
+/** The shell of an attached session has exited, and it was the container's main process. */
+export function endAttachedSession(
+  state: RuntimeState,
+  container: Container,
+  { id, code }: { readonly id: number; readonly code: number },
+  moment: Moment,
+): Outcome<RuntimeState> {
+  const settled = settleContainer(state, { ...container, main: exited(1, code & 255) }, moment);
+  return {
+    ...settled,
+    effects: [commandReply({ call: id, caller: moment.from }, exited(0, 0), []), ...settled.effects],
+  };
+}
+
 /** Advances the container's processes to the current time. */
 export function advanceContainer(state: RuntimeState, container: Container, moment: Moment): Outcome<RuntimeState> {
   const { now } = moment;
@@ -134,7 +148,7 @@ function advanceCommand(
   );
   const command = withCommandGap(running, result.context);
   const { sent } = result.context;
-  const changed = adoptOrphansAndOutput(result.container, command.caller, result.task, result.context.log);
+  const changed = adoptOrphansAndOutput(result.container, command, result.task, result.context);
   const log = command.isLeft === true ? [] : [...command.log, ...result.context.log];
   const isTimedOut = command.until !== undefined && command.until <= now;
   const others = changed.commands.filter((other) => other.call !== command.call);

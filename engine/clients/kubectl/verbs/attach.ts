@@ -26,6 +26,7 @@ import {
 } from "../session.ts";
 import { infosOf } from "../resources/visit.ts";
 import { sessionArgument, splitSessionTrailer } from "../../../foundations/formats/client-session.ts";
+import { restoreStatus } from "../../../foundations/posix/session-state.ts";
 import {
   becomesShell,
   enterShell,
@@ -105,12 +106,17 @@ function* findInteractiveShell(session: Session, execution: ExecOptions): Comman
 }
 
 /** Returns whether to allocate a remote terminal, which requires a local one. Source: exec.go SetupTTY. */
-function* setUpTty({ flags, invocation }: Session): CommandSteps<boolean> {
+function* setUpTty(session: Session): CommandSteps<boolean> {
+  const { flags, invocation } = session;
   if (!boolFlag(flags, "stdin") || !boolFlag(flags, "tty")) return false;
   if (invocation.hasTerminal !== false) return true;
+  yield* warnOfMissingTerminal(session);
+  return false;
+}
+
+function* warnOfMissingTerminal({ flags }: Session): CommandSteps<void> {
   if (!boolFlag(flags, "quiet"))
     yield* printStderr("Unable to use a TTY - input is not a terminal or the right kind of file\n");
-  return false;
 }
 
 export function checkRunning(pod: Info): void {
@@ -277,7 +283,7 @@ export function* runAttach(session: Session): CommandSteps<number> {
     throw commandError(`cannot attach a container in a completed pod; current phase is ${phase}`);
   const container = yield* attachedContainer(session, pod);
   const attaching = yield* withContainerTty(session, pod, container);
-  if ((yield* attachInteractively(attaching, pod, { container, after: hangUpCommand(pod) })) !== undefined) return 0;
+  if ((yield* attachInteractively(attaching, pod, { container })) !== undefined) return 0;
   return yield* attachTo(attaching, pod, container);
 }
 
@@ -308,8 +314,12 @@ function* printAttachNotice({ flags }: Session): CommandSteps<void> {
 }
 
 function* attachTo(session: Session, pod: Info, container: string): CommandSteps<number> {
+  return yield* streamAttached(session, { pod, container, tty: yield* setUpTty(session) });
+}
+
+function* streamAttached(session: Session, options: Omit<ExecOptions, "command" | "stdin">): CommandSteps<number> {
+  const { pod, container, tty } = options;
   const stdin = boolFlag(session.flags, "stdin");
-  const tty = yield* setUpTty(session);
   yield* printAttachNotice(session);
   const query: Record<string, string> = { container, stdout: "true" };
   if (stdin) query["stdin"] = "true";
@@ -317,7 +327,7 @@ function* attachTo(session: Session, pod: Info, container: string): CommandSteps
   else query["stderr"] = "true";
   const opened = yield* open(session, { method: "POST", path: pathOf(pod, "attach"), query });
   checkUpgrade(opened.response);
-  if (stdin) yield* feedStdin(session, opened.stream, { tty });
+  if (stdin) yield* feedStdin(session, opened.stream, options);
   const code = yield* drainStream(opened.stream);
   if (tty) yield* print(sessionEndedMessage(session, pod, container));
   return code;
@@ -332,10 +342,8 @@ function sessionEndedMessage({ flags }: Session, { name, namespace, object }: In
   return `Session ended, the ephemeral container will not be restarted but may be reattached using ${attachCommand} if it is still running\n`;
 }
 
-/** Returns a command line that terminates the container's shell. */
-export function hangUpCommand({ name, namespace }: Info): string {
-  return `kubectl exec ${name} -n ${namespace} -q -- kill -HUP 1`;
-}
+/** In a shared PID namespace, the main process is not process 1. */
+const MAIN_COMMAND_LINE = `${restoreStatus(0, { isHidden: true })}\ncat /proc/$$/cmdline`;
 
 /**
  * Connects the browser's terminal to the container's shell or database client. The command line `after` runs when the
@@ -354,11 +362,16 @@ export function* attachInteractively(
   const { flags } = session;
   if (!boolFlag(flags, "stdin") || !isInteractiveShell(session, boolFlag(flags, "tty"), command ?? ["sh"]))
     return undefined;
-  const readCommandLine = { pod, container, command: ["cat", "/proc/1/cmdline"], stdin: false, tty: false };
+  const readCommandLine = { pod, container, command: ["sh", "-c", MAIN_COMMAND_LINE], stdin: false, tty: false };
   const running = command ?? (yield* execute(session, readCommandLine)).stdout.split("\0").slice(0, -1);
   const isClient = isInteractiveClient(session, true, running);
   if (!isClient && !isInteractiveShell(session, true, running)) return undefined;
-  const shell = programOf(running);
+  const input = yield* readStdin();
+  if (input !== "") {
+    yield* warnOfMissingTerminal(session);
+    yield* streamAttached(session, { pod, container, tty: false, input });
+    return "over";
+  }
   yield* printAttachNotice(session);
   const target = {
     pod,
@@ -367,10 +380,8 @@ export function* attachInteractively(
     ...(after === undefined ? {} : { after }),
   };
   if (isClient) return (yield* openClient(session, running, target)) === 0 ? "typing" : "over";
-  const input = yield* enterShell({ ...target, shell });
-  if (input === "") return "typing";
-  yield* runInContainer(session, { ...readCommandLine, command: shell, stdin: true, input });
-  return "over";
+  yield* enterShell({ ...target, shell: programOf(running) });
+  return "typing";
 }
 
 /** Attaches to a container; where that fails, its log is shown instead. */

@@ -187,9 +187,9 @@ function* attachToDebugger(session: Session, info: Info, name: string): CommandS
   });
   const pod = { ...info, object };
   const commandArgs = session.argsBeforeDash < 0 ? [] : session.args.slice(session.argsBeforeDash);
-  const command = commandArgs.length === 0 ? ["sh"] : commandArgs;
+  const target = { container: name, ...(commandArgs.length > 0 && { command: commandArgs }) };
   const isRunning = stateOf(object)["running"] !== undefined;
-  if (isRunning && (yield* attachInteractively(session, pod, { container: name, command })) !== undefined) return;
+  if (isRunning && (yield* attachInteractively(session, pod, target)) !== undefined) return;
   yield* showLog(session, pod, name, {});
   if (isRunning) yield* attachOrFollow(session, pod, name);
 }

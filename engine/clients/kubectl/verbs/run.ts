@@ -10,12 +10,16 @@ import { applyOverrides } from "../flags/overrides.ts";
 import { generate } from "./create/generate.ts";
 import { environmentProblems } from "./create/key-sources.ts";
 import { printStderr, exchange, now, print, printLine, type Session, type CommandSteps } from "../session.ts";
-import { waitForCondition } from "../workloads/waiting.ts";
+import { waitForCondition, waitForDeletion } from "../workloads/waiting.ts";
+import { quotedWords } from "../../../foundations/posix/tool.ts";
 import { cascadeOf } from "./delete.ts";
-import { attachOrFollow, hangUpCommand, showLog, attachInteractively } from "./attach.ts";
+import { attachOrFollow, showLog, attachInteractively } from "./attach.ts";
 
 const RESTART_POLICIES = ["Always", "OnFailure", "Never"];
 const PULL_POLICIES = ["Always", "IfNotPresent", "Never", ""];
+
+/** A typed session outlives the command that opens it, so that command runs again with this variable when it ends. */
+const RESUMED = "WORKBOOK_SESSION_ENDED";
 
 export function* runRun(session: Session): CommandSteps<number> {
   const { flags } = session;
@@ -24,6 +28,7 @@ export function* runRun(session: Session): CommandSteps<number> {
     throw commandUsageError("kubectl run", "NAME is required for run");
   const cascade = yield* cascadeOf(textFlag(flags, "cascade"));
   validate(session);
+  if (session.invocation.environment[RESUMED] !== undefined) return yield* resume(session, name, cascade);
   if (name === "") throw commandError("Parameter: name is required");
   const pod = applyOverrides(session, podOf(session, name));
   yield* discover(session);
@@ -149,23 +154,35 @@ function serviceFor(session: Session, name: string): Fields {
 
 /** Attaches to the new Pod, or prints its log if it has already finished. With --rm, deletes it afterwards. */
 function* attachAndCleanUp(session: Session, name: string, cascade: string): CommandSteps<number> {
-  const { flags, config } = session;
-  const mapping = yield* mappingFor(session, "pods");
-  const info: Info = { mapping, namespace: config.namespace, name, source: "", object: {} };
+  const info = yield* podNamed(session, name);
   const pod = { ...info, object: yield* waitForPhase(session, info, ["Running", "Succeeded", "Failed"]) };
   const container = textAt(rowsAt(pod.object, "spec", "containers")[0], "name");
-  let interactive: "typing" | "over" | undefined;
   if (textAt(pod.object, "status", "phase") === "Running") {
-    const after = boolFlag(flags, "rm")
-      ? `kubectl delete pod ${name} -n ${config.namespace} --now`
-      : hangUpCommand(info);
-    interactive = yield* attachInteractively(session, pod, { container, after });
+    const after = `${RESUMED}=1 ${quotedWords(["kubectl", ...session.invocation.argv.slice(1)])}`;
+    const interactive = yield* attachInteractively(session, pod, { container, after });
     if (interactive === "typing") return 0;
     if (interactive === undefined) yield* showLog(session, pod, container, {});
     if (interactive === undefined) yield* attachOrFollow(session, pod, container);
   } else yield* showLog(session, pod, container, { follow: "true" });
-  const code = restartPolicyOf(session) === "Never" && interactive === undefined ? yield* exitCodeOf(session, info) : 0;
-  if (boolFlag(flags, "rm")) yield* deletePod(session, info, cascade);
+  return yield* cleanUp(session, info, cascade);
+}
+
+/** Unlike kubectl, this waits for the deletion, because a stored line follows at once and may reuse the name. */
+function* resume(session: Session, name: string, cascade: string): CommandSteps<number> {
+  const info = yield* podNamed(session, name);
+  const code = yield* cleanUp(session, info, cascade);
+  if (boolFlag(session.flags, "rm")) yield* waitForDeletion(session, { info, uid: "" }, undefined);
+  return code;
+}
+
+function* podNamed(session: Session, name: string): CommandSteps<Info> {
+  const mapping = yield* mappingFor(session, "pods");
+  return { mapping, namespace: session.config.namespace, name, source: "", object: {} };
+}
+
+function* cleanUp(session: Session, info: Info, cascade: string): CommandSteps<number> {
+  const code = restartPolicyOf(session) === "Never" ? yield* exitCodeOf(session, info) : 0;
+  if (boolFlag(session.flags, "rm")) yield* deletePod(session, info, cascade);
   return code;
 }
 

@@ -283,10 +283,11 @@ function sendAttachedOutput(
 ): void {
   const session = get(turn.state.visitors, streamId);
   if (session === undefined) return;
-  const { client, id, attachedAt = 0 } = session;
+  const { client, id, query, attachedAt = 0 } = session;
   const send = (message: unknown): void => void turn.effects.push({ kind: "send", to: client, message });
-  for (const { at, stream, ...line } of lines)
-    if (at >= attachedAt) send({ kind: "stream", id, channel: stream === "stderr" ? 2 : 1, text: textOf([line]) });
+  for (const { at, stream, isEcho, ...line } of lines)
+    if (at >= attachedAt && (isEcho !== true || query["tty"] !== "true"))
+      send({ kind: "stream", id, channel: stream === "stderr" ? 2 : 1, text: textOf([line]) });
   if (!isOver) return;
   send({ kind: "closed", id });
   turn.state = { ...turn.state, visitors: remove(turn.state.visitors, streamId) };

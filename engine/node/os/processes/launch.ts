@@ -214,7 +214,12 @@ function openShellWithArguments(words: readonly string[], pid: number, context: 
   if ("problem" in parsed) return refuse(parsed.problem);
   const { from, source } = parsed;
   const options = { ...parsed, interpreter, input: context.stdin };
-  if (from === "text") return openShell(source, pid, context, { ...options, isCommand: true });
+  if (from === "text")
+    return openShell(source, pid, context, {
+      ...options,
+      isCommand: true,
+      isAttached: sessionKindOf(source) === "attached",
+    });
   if (from === "input" && isInteractive(context))
     return openShell("", pid, context, { ...options, typed: openInput(interpreter, context) });
   const input = from === "input" ? inputOf(context) : undefined;

@@ -23,7 +23,7 @@ export function openInput(name: string, context: TaskContext): TypedInput {
 }
 
 /** Source: PS1 in Debian's bash.bashrc, and the default prompts of dash and BusyBox ash. */
-function promptOf(
+export function promptOf(
   { workingDirectory }: MutableShell,
   shell: TypedInput["shell"],
   { hostname, user }: TaskContext,
@@ -44,6 +44,10 @@ export function readNextCommand(shell: MutableShell, typed: TypedInput, context:
     const isIncomplete = "problem" in script && INCOMPLETE_COMMAND.test(script.problem);
     if (isIncomplete && (count < completeLines || !typed.isOver)) continue;
     shell.typed = { ...typed, text: lines.slice(count).join("\n"), isWaiting: false, count: typed.count + count };
+    // Only the container's own terminal writes to its log.
+    if (context.typing === undefined && typed.shell !== undefined)
+      for (const text of lines.slice(0, count))
+        context.log.push({ at: context.now, stream: "stdout", text, isEcho: true });
     if ("problem" in script) {
       emitProblem(context, `sh: ${script.problem}\n`);
       shell.status = 2;

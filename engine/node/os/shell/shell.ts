@@ -50,6 +50,8 @@ interface ShellSettings {
   readonly input?: string | undefined;
   readonly isCommand?: boolean;
   readonly typed?: TypedInput;
+  /** It runs a line for the container's main process, whose PID is its `$$`. */
+  readonly isAttached?: boolean;
   /** `sh` when absent. */
   readonly name?: string;
   /** The shell that runs it, if that is not its name. */
@@ -64,7 +66,7 @@ export function openShell(script: string, pid: number, context: TaskContext, set
   const shell = newShell({
     script,
     pid,
-    leader: visiblePid(pid, context),
+    leader: visiblePid(settings.isAttached === true ? 1 : pid, context),
     environment,
     workingDirectory,
     hostname,
@@ -129,16 +131,15 @@ export function shellNextAt(shell: ShellTask, nextAt: (task: Task) => Millis | u
   return earliest;
 }
 
-const SESSION_BUILT_INS = { [REPORT_STATE]: reportState };
-
 function hostOf(context: TaskContext, session: Session): Host {
+  const sessionBuiltIns: Host["builtIns"] = { [REPORT_STATE]: (call) => reportState(call, context) };
   return {
     files: filesIn(context),
     seed: context.chance,
     builtIns:
       context.detached === undefined
-        ? SESSION_BUILT_INS
-        : { ...SESSION_BUILT_INS, [ADOPT]: (call) => completedSteps(adoptJob(call, context)), sudo },
+        ? sessionBuiltIns
+        : { ...sessionBuiltIns, [ADOPT]: (call) => completedSteps(adoptJob(call, context)), sudo },
     moment: () => context.now,
     newPid: () => context.nextPid++,
     isForeign: (pid) =>
