@@ -12,8 +12,14 @@ import { requestApiServer } from "./api-server.ts";
 import { type ConnectResult, ON_NODE, type OpenConnection, type ConnectOptions } from "./connection.ts";
 import { payloadsOf } from "./payloads.ts";
 import { transferData, open, waitForTimeout } from "./sockets.ts";
-import { acceptsDefaultCertificate, keyMismatch, requestAfterHandshake } from "./served-tls.ts";
-import { API_PORT, ETCD_PORTS, KUBELET_PORT } from "./well-known.ts";
+import {
+  acceptsDefaultCertificate,
+  HANDSHAKE_PORTS,
+  keyMismatch,
+  requestAfterHandshake,
+  SELF_SIGNED_PORTS,
+} from "./served-tls.ts";
+import { API_PORT, ETCD_PORTS } from "./well-known.ts";
 import type { NetworkAccess } from "./network-state.ts";
 import { withHealthCheckHead } from "./web-responses.ts";
 
@@ -99,9 +105,6 @@ function datagramOf(exchange: Exchange): Pick<ConnectOptions, "datagram" | "sour
   return { ...exchange.udp, datagram: { bytes: exchange.body?.length ?? 0, text: exchange.body ?? "" } };
 }
 
-/** The components whose TLS is modeled in a handshake of its own. */
-const HANDSHAKE_PORTS: readonly number[] = [API_PORT, ETCD_PORTS.client, KUBELET_PORT];
-
 function respond(state: RuntimeState, connection: OpenConnection, request: Request): FetchResponse {
   const { exchange } = request;
   const { responder, client, port } = connection;
@@ -115,6 +118,7 @@ function respond(state: RuntimeState, connection: OpenConnection, request: Reque
   const isPlain =
     exchange.tls === undefined &&
     port !== ETCD_PORTS.client &&
+    !(SELF_SIGNED_PORTS.includes(port) && (exchange.isWary === true || exchange.trusts !== undefined)) &&
     (!isApiServer ||
       exchange.trusts === undefined ||
       acceptsDefaultCertificate(state, exchange, { name: hostOf(host), ip }));

@@ -2,6 +2,8 @@
 
 /** Source: kube-apiserver --secure-port. */
 export const API_PORT = 6443;
+export const CONTROLLER_MANAGER_PORT = 10_257;
+export const SCHEDULER_PORT = 10_259;
 
 /** Source: kubelet --port. */
 export const KUBELET_PORT = 10_250;
