@@ -71,7 +71,8 @@ export const balancer: Process<BalancerState, Message> = {
 
 function forwardRequest(state: BalancerState, request: Request, { from: client }: Moment): Outcome<BalancerState> {
   const { id, ip = "" } = request;
-  const nodeNames = targetsFor(ip, state.pool, listerOf((state.controller as ControllerState<null>).informers));
+  const lister = listerOf((state.controller as ControllerState<null>).informers);
+  const nodeNames = state.pool.includes(ip) ? targetsFor(ip, lister) : neighborsOf(ip, lister);
   const isAwsAddress = state.hasAws === true && isWithin(BALANCER_RANGE, ip);
   const targets = isAwsAddress ? [AWS_CONTROLLER] : nodeNames.map((name) => `${name}/containerd`);
   const target = targets[uint32At(state.chance, state.count) % Math.max(1, targets.length)];
@@ -93,16 +94,27 @@ function reply({ client }: { readonly client: Address; readonly id: number }, me
   return { kind: "send", to: client, message: { kind: "outside-answer", ...message } };
 }
 
-/**
- * Returns the nodes that may receive a connection to `ip`. There are none if it is outside the pool or no Service has
- * it.
- */
-function targetsFor(ip: string, pool: readonly string[], lister: Lister): readonly string[] {
+/** An address in a node's subnet needs no load balancer. Any healthy node there can work out the path to it. */
+function neighborsOf(ip: string, lister: Lister): readonly string[] {
+  const isInSubnet = ({ address }: { readonly address: string }): boolean =>
+    address.replace(/\d+$/, "") === ip.replace(/\d+$/, "");
+  return lister
+    .list(nodes)
+    .filter(
+      ({ status }) =>
+        status?.addresses?.some(isInSubnet) &&
+        status.conditions?.some(({ type, status }) => type === "Ready" && status === "True"),
+    )
+    .map(({ metadata }) => metadata.name);
+}
+
+/** Returns the nodes that may receive a connection to `ip`. There are none if no Service has it. */
+function targetsFor(ip: string, lister: Lister): readonly string[] {
   const service = lister.list(services).find(({ metadata, status }) => {
     const ingress = status?.loadBalancer?.ingress ?? [];
     return metadata.finalizers?.includes(FINALIZER) === true && ingress.some((entry) => entry.ip === ip);
   });
-  if (service === undefined || !pool.includes(ip)) return [];
+  if (service === undefined) return [];
   const healthyNodes = lister
     .list(nodes)
     .filter((node) => isLoadBalancerTarget(node) && passesHealthCheck(node, service, lister));

@@ -1,7 +1,6 @@
 // The servers that a kubectl or etcdctl reaches from a node or a container.
 import type { ClientLaunch } from "../../foundations/posix/remote.ts";
 import type { KnownServers } from "../library/command-settings.ts";
-import type { CommandAsk } from "../library/command.ts";
 
 /** On a node, a client knows the same servers as ssh. In a container, it has no identity but the credentials in its files. */
 export function serversFor({ node, place }: ClientLaunch, userAgent: string): KnownServers {
@@ -25,21 +24,3 @@ export function serversFor({ node, place }: ClientLaunch, userAgent: string): Kn
 }
 
 const LOOPBACK: readonly string[] = ["127.0.0.1", "localhost"];
-
-/**
- * A node reaches the API server at the `kubernetes` Service too, and the control plane node at its loopback address. The
- * certificate must still name the host in the URL.
- */
-export function dialedFrom({ node, place }: ClientLaunch, request: CommandAsk): CommandAsk {
-  if (place.kind !== "node" || (request.kind !== "request" && request.kind !== "open")) return request;
-  const { to = "", serverName } = request;
-  const [, scheme, loopback] = /^(https?):\/\/(127\.0\.0\.1|localhost):6443\/?$/.exec(to) ?? [];
-  if (loopback !== undefined && node === "control-plane")
-    return {
-      ...request,
-      to: `${scheme}://192.168.64.2:6443`,
-      ...(scheme === "https" && { serverName: serverName ?? loopback }),
-    };
-  const isService = /^https:\/\/10\.96\.0\.1(?::443)?\/?$/.test(to);
-  return isService ? { ...request, to: "https://192.168.64.2:6443", serverName: serverName ?? "10.96.0.1" } : request;
-}

@@ -1,6 +1,7 @@
 // curl and wget on the learner's laptop, which is outside the cluster. They reach nodes, node ports, load balancers and
 // the local ports of background kubectl jobs, but no cluster IP.
 import { dialProblem } from "../../api/dial-problem.ts";
+import type { Dialed } from "../../api/dial-result.ts";
 import { readSuppliedDownload } from "./downloads.ts";
 import { wget as wgetProgram } from "../../foundations/posix/web/wget.ts";
 import { apiRequestOf, textOfResponse } from "../../api/plain-http.ts";
@@ -8,7 +9,7 @@ import type { ApiResponse } from "../../api/wire.ts";
 import type { Command, CommandAnswer, Invocation } from "../library/command.ts";
 import { localUrl, TUNNEL_SCHEME } from "../library/listeners.ts";
 import { reportGap } from "../library/not-simulated.ts";
-import type { Answer } from "../../network/stack/exchange.ts";
+import type { Answer, Exchange } from "../../network/stack/exchange.ts";
 import type { NameReply } from "../../network/stack/resolve.ts";
 import { HTTP_REASON_PHRASES } from "../../network/stack/http-messages.ts";
 import type { ToolResult } from "../../foundations/posix/tool.ts";
@@ -147,9 +148,11 @@ function* fetch(target: WebTarget, options: WebRequestOptions): Steps<FetchOutco
   const host = target.ip ?? (yield* listedAddress(target.host)) ?? target.host;
   if (/^(?:localhost$|127\.)/i.test(host)) return yield* fetchFromLocalhost(target, options);
   const startedAt = yield* now();
-  const answer =
-    (yield* fetchViaHost(host, target, options)) ??
-    (yield* fetchViaNetwork(isAddress(host) ? host : yield* addressOf(host), target, options));
+  const answer = yield* sendFromLaptop(host, {
+    exchange: exchangeOf(target, options),
+    ip: target.ip,
+    timeLimitMillis: options.timeLimitMillis,
+  });
   if (answer === undefined) return (yield* readSuppliedDownload(target, options)) ?? { kind: "unknown" };
   if (answer.kind === "not-simulated") return answer;
   // The simulation knows at once that no response will come, but curl must wait for its timeout.
@@ -158,12 +161,22 @@ function* fetch(target: WebTarget, options: WebRequestOptions): Steps<FetchOutco
   return { kind: "got", ip: host, answer };
 }
 
-function* fetchViaNetwork(
-  ip: string | undefined,
-  target: WebTarget,
-  options: WebRequestOptions,
-): Steps<FetchResponse | undefined> {
-  return ip === undefined ? undefined : yield* fetchViaHost("network", { ...target, ip }, options);
+interface OutsideRequest {
+  readonly exchange: Exchange;
+  readonly ip?: string | undefined;
+  readonly timeLimitMillis: number | undefined;
+}
+
+/** A TCP handshake. Returns undefined if the host's name is unknown. */
+export function connectFromLaptop({ host, port }: Dialed, timeLimitMillis: number): Steps<FetchResponse | undefined> {
+  return sendFromLaptop(host, { exchange: { kind: "tcp", port }, timeLimitMillis });
+}
+
+function* sendFromLaptop(host: string, request: OutsideRequest): Steps<FetchResponse | undefined> {
+  const answer = yield* fetchViaHost(host, request);
+  if (answer !== undefined) return answer;
+  const ip = isAddress(host) ? host : yield* addressOf(host);
+  return ip === undefined ? undefined : yield* fetchViaHost("network", { ...request, ip });
 }
 
 /** Resolves a name in the public DNS. */
@@ -241,14 +254,12 @@ function isAddress(host: string): boolean {
 /** Sends the request to a node or to the network. Returns undefined if no host has that name or address. */
 function* fetchViaHost(
   destination: string,
-  target: WebTarget,
-  options: WebRequestOptions,
+  { exchange, ip, timeLimitMillis }: OutsideRequest,
 ): Steps<FetchResponse | undefined> {
-  const { timeLimitMillis } = options;
   const message = {
     kind: "outside-request",
-    exchange: exchangeOf(target, options),
-    ...(target.ip === undefined ? {} : { ip: target.ip }),
+    exchange,
+    ...(ip === undefined ? {} : { ip }),
     ...(timeLimitMillis === undefined ? {} : { timeLimitMillis }),
   };
   const timeoutMillis =

@@ -9,11 +9,12 @@ import type { Command, CommandAnswer, CommandAsk, Invocation } from "../library/
 import { refuseUnsimulated } from "../library/not-simulated.ts";
 import type { RequestsSent } from "../library/sent-requests.ts";
 import { withChildPrograms } from "./child-programs.ts";
-import { dialedFrom, serversFor } from "./client-routes.ts";
+import { serversFor } from "./client-routes.ts";
 import { ROUND_TRIP_MILLIS, startMillisOf, takesRoundTrip } from "./client-pace.ts";
 import { withUrlFetching } from "./curl.ts";
 import { DOWNLOADS } from "./downloads.ts";
 import { now, printResult, type Steps } from "./io.ts";
+import { askMachine, MACHINE } from "./machine-request.ts";
 import type { Tools } from "./tool.ts";
 
 interface State {
@@ -21,9 +22,6 @@ interface State {
   readonly launch: ClientLaunch;
   readonly reports: number;
 }
-
-/** The place that a client calls with a request to its machine. */
-const MACHINE = "@machine";
 
 /** A host remembers where its scripts wait, so each set of tools keeps one. */
 const hosts = new WeakMap<Tools, ReturnType<typeof commandHost>>();
@@ -87,17 +85,12 @@ function* handle(request: CommandAsk, launch: ClientLaunch): Steps<CommandAnswer
     return yield { ...request, gap: { ...request.gap, command: program.words.join(" ") } };
   if (request.kind === "edit" || request.kind === "enter" || ("path" in request && request.path.startsWith(DOWNLOADS)))
     return place.kind === "node" ? yield* askMachine({ kind: "terminal", request }) : yield request;
-  if (!("path" in request)) return yield dialedFrom(launch, request);
+  if (!("path" in request)) return yield request;
   const path = absolutePath(program.workingDirectory, request.path);
   // A container's kubectl works without its discovery cache.
   if (place.kind === "container" && path.includes("/.kube/cache"))
     return { kind: request.kind === "read" ? "missing" : "done" };
   return yield* askMachine({ ...request, path });
-}
-
-function* askMachine(request: MachineRequest): Steps<CommandAnswer> {
-  const reply = yield { kind: "call", url: MACHINE, hasCertificate: false, message: { kind: MACHINE, request } };
-  return reply.kind === "reply" ? (reply.message as { readonly answer: CommandAnswer }).answer : { kind: "missing" };
 }
 
 /** A request to the machine travels in the report, so that it cannot overtake the prompt that was printed before it. */

@@ -122,13 +122,15 @@ function send(
   clock: Clock,
 ): Asked {
   const { servers = [], caller } = state.settings;
+  const found = serverAt(state.settings, question.to);
+  if (found === undefined) {
+    const message = dialFailure(state.settings, question.to);
+    return { state, answer: { kind: "unreachable", message, isUntried: true }, effects: [] };
+  }
   const serverCertificateError =
     question.trustsAll === true ? undefined : certificateRejection(state.settings, question);
   if (serverCertificateError !== undefined)
     return { state, answer: { kind: "unreachable", message: serverCertificateError }, effects: [] };
-  const found = serverAt(state.settings, question.to);
-  if (found === undefined)
-    return { state, answer: { kind: "unreachable", message: dialFailure(state.settings, question.to) }, effects: [] };
   if (isPlainHttp(question.to)) return { state, answer: { kind: "response", response: NOT_TLS }, effects: [] };
   if (found.tunnel !== undefined)
     return {

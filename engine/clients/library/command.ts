@@ -194,7 +194,8 @@ export type CommandAnswer =
   | { readonly kind: "listening"; readonly port: number }
   | { readonly kind: "response"; readonly response: ApiResponse }
   /** The server could not be reached; `message` as the operating system words it: `connection refused`. */
-  | { readonly kind: "unreachable"; readonly message: string }
+  /** With `isUntried`, the URL is not that of a known server, and only the network can tell what is there. */
+  | { readonly kind: "unreachable"; readonly message: string; readonly isUntried?: true }
   | { readonly kind: "event"; readonly event: WatchEvent }
   | { readonly kind: "data"; readonly channel: number; readonly text: string }
   | { readonly kind: "closed"; readonly status?: unknown }

@@ -39,6 +39,7 @@ import { promtool } from "../monitoring/promtool.ts";
 import { prometheusServer } from "../monitoring/server.ts";
 import { shopCustomers } from "../tea-shop/customers.ts";
 import { shopLedger } from "../tea-shop/ledger.ts";
+import { withDialing } from "../../clients/laptop/dial.ts";
 import { withHostsFile } from "../../clients/laptop/hosts-file.ts";
 
 export const KUBECTL_AGENT = "kubectl/v1.36.2 (linux/amd64) kubernetes/1c33ad4";
@@ -46,13 +47,13 @@ export const KUBECTL_AGENT = "kubectl/v1.36.2 (linux/amd64) kubernetes/1c33ad4";
 /** What the learner's shell can run. */
 const tools: Tools = new Map([
   ...laptopTools,
-  ["kubectl", withUrlFetching(withHostsFile(kubectl))],
-  ["k", withUrlFetching(withHostsFile(kubectl))],
+  ["kubectl", withUrlFetching(withDialing(withHostsFile(kubectl)))],
+  ["k", withUrlFetching(withDialing(withHostsFile(kubectl)))],
   ["kustomize", (invocation) => kustomize.run(invocation)],
   ["node", (invocation) => learnerProgram.run(invocation)],
-  ["flux", withHostsFile((invocation) => flux.run(invocation))],
+  ["flux", withDialing(withHostsFile((invocation) => flux.run(invocation)))],
   ["git", (invocation) => git.run(invocation)],
-  ["helm", withHostsFile((invocation) => helm.run(invocation))],
+  ["helm", withDialing(withHostsFile((invocation) => helm.run(invocation)))],
   ["docker", (invocation) => docker.run(invocation)],
   ["podman", (invocation) => docker.run(invocation)],
   ["promtool", withUrlFetching((invocation) => promtool(invocation))],
@@ -67,7 +68,7 @@ const tools: Tools = new Map([
 const command = commandHost((line, invocation) => shell(line, invocation, tools));
 
 /** A container's kubectl downloads nothing. */
-const clientTools: Tools = new Map([...tools, ["kubectl", withHostsFile(kubectl)]]);
+const clientTools: Tools = new Map([...tools, ["kubectl", withDialing(withHostsFile(kubectl))]]);
 
 /** Reads the server's members only when a world runs it, so that its module can load on demand. */
 const prometheus: typeof prometheusServer & { readonly name: string } = {

@@ -54,6 +54,8 @@ export type MachineRequest =
   | { readonly kind: "stdin" }
   | { readonly kind: "read" | "written" | "make-directory" | "remove"; readonly path: string }
   | { readonly kind: "write"; readonly path: string; readonly text: string }
+  /** Opens a TCP connection, to learn whether an API server listens there. */
+  | { readonly kind: "dial"; readonly host: string; readonly port: number }
   /** Runs a line of shell in the client's directory and environment. */
   | { readonly kind: "run"; readonly line: string }
   /** A request that only the learner's terminal can answer, such as one for an editor. */
@@ -62,6 +64,7 @@ export type MachineRequest =
 export type MachineAnswer =
   | { readonly kind: "done" | "missing" }
   | { readonly kind: "file"; readonly text: string; readonly entries?: readonly string[] }
+  | { readonly kind: "dialed"; readonly result: unknown }
   | { readonly kind: "denied"; readonly message: string }
   | { readonly kind: "now"; readonly millis: number }
   | { readonly kind: "ended"; readonly stdout: string; readonly stderr: string; readonly exitCode: number };

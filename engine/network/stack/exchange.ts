@@ -77,6 +77,8 @@ export type Answer =
       readonly kind: "accepted";
       readonly latencyMillis: Millis;
       readonly database?: DatabaseView;
+      /** Set if the listener is an API server: the address that it advertises. */
+      readonly apiServerIp?: string;
       /** What a database or a listening `nc` sends back. */
       readonly reply?: string;
       /** The real server would reply to these bytes. */

@@ -241,7 +241,7 @@ function startClient({ name, flags, context }: StartOptions): StartResult {
   const path = flags.get("kubeconfig");
   if (path === undefined)
     return flags.has("config") ? {} : commandFailedLine("invalid configuration: no configuration has been provided");
-  const access = readKubeconfig(context.disk, path, context.apiServerIp ?? "");
+  const access = readKubeconfig(path, context);
   if ("problem" in access) return commandFailedLine(access.problem);
   const disabled = disabledControllers(flags.get("controllers") ?? "*");
   if (typeof disabled === "string") return disabled;

@@ -7,7 +7,7 @@ import { decodeBase64Text } from "../../foundations/formats/encoding/base64.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
 import { type Disk, fileAt } from "../os/files/file-system.ts";
 import { isCaCertificate, isIssuedBy } from "./pem-files.ts";
-import { connectionProblem } from "./server-address.ts";
+import { type ComponentSite, connectionProblem } from "./server-address.ts";
 import { keyPairProblem } from "../../api/x509/pem-pair.ts";
 
 type Settings = Readonly<Record<string, unknown>>;
@@ -33,8 +33,8 @@ export type KubeconfigAccess =
   | { readonly problem: string }
   | { readonly certificate: Certificate | undefined; readonly connectionProblem: string | undefined };
 
-export function readKubeconfig(disk: Disk, path: string, apiServerIp: string): KubeconfigAccess {
-  const config = configAt(disk, path);
+export function readKubeconfig(path: string, site: ComponentSite): KubeconfigAccess {
+  const config = configAt(site.disk, path);
   if (typeof config === "string") return { problem: config };
   const entry = (part: Part, name: unknown): Settings | undefined =>
     config[`${part}s`]?.find((item) => item["name"] === name)?.[part] as Settings | undefined;
@@ -44,7 +44,7 @@ export function readKubeconfig(disk: Disk, path: string, apiServerIp: string): K
     return invalid(`context was not found for specified context: ${current}`);
   const cluster = entry("cluster", context?.["cluster"]);
   const user = entry("user", context?.["user"]);
-  return accessWith({ cluster, user }, { disk, path, apiServerIp });
+  return accessWith({ cluster, user }, path, site);
 }
 
 /** Returns the server in the kubeconfig of a webhook's backend, or the error. Source: test/parity/data/access/start.txt. */
@@ -79,7 +79,8 @@ const NO_CONFIGURATION = "no configuration has been provided, try setting KUBERN
 
 function accessWith(
   { cluster = {}, user = {} }: Readonly<Record<"cluster" | "user", Settings | undefined>>,
-  { disk, path, apiServerIp }: { readonly disk: Disk; readonly path: string; readonly apiServerIp: string },
+  path: string,
+  site: ComponentSite,
 ): KubeconfigAccess {
   const { server } = cluster;
   if (typeof server !== "string") return invalid(NO_CONFIGURATION);
@@ -90,7 +91,7 @@ function accessWith(
       return decodeBase64Text(typeof data === "string" ? data : "");
     const fullPath = absolutePath(`${path}/..`, file);
     return (
-      fileAt(disk, fullPath)?.text ??
+      fileAt(site.disk, fullPath)?.text ??
       invalid(`unable to read ${name} ${fullPath}: open ${fullPath}: no such file or directory`)
     );
   };
@@ -100,10 +101,11 @@ function accessWith(
   const [authority = "", certificate = "", key = ""] = texts as readonly string[];
   const problem = pemProblem(authority, certificate, key);
   if (problem !== undefined) return { problem };
-  const isTrusted = cluster["insecure-skip-tls-verify"] === true || isCaCertificate(authority, "ca");
+  const verifiesName = cluster["insecure-skip-tls-verify"] !== true;
+  const isTrusted = !verifiesName || isCaCertificate(authority, "ca");
   return {
     certificate: isIssuedBy(certificate, "ca") ? readCertificate(certificate) : undefined,
-    connectionProblem: connectionProblem(server, apiServerIp) ?? (isTrusted ? undefined : UNKNOWN_AUTHORITY),
+    connectionProblem: connectionProblem(server, site, { verifiesName }) ?? (isTrusted ? undefined : UNKNOWN_AUTHORITY),
   };
 }
 

@@ -16,6 +16,7 @@ import {
 } from "../os/system/kubelet-unit.ts";
 import { acceptsFlag, type Flags, parseFlags, findPositionalArgument } from "./component-flags.ts";
 import { readKubeconfig } from "./kubeconfig.ts";
+import type { ComponentSite } from "./server-address.ts";
 import { kubeletCommand } from "./kubelet-command.ts";
 import {
   isResourceField,
@@ -94,15 +95,11 @@ const SIMULATED_FLAGS: readonly string[] = [
   ...Object.keys(SERVER_FLAGS),
 ];
 
-/** `apiServerIp` is undefined on a node without kubeadm's certificates and kubeconfig */
+/** `site` is undefined on a node without kubeadm's certificates and kubeconfig */
 export function kubeletLaunch(
   disk: Disk,
   units: readonly UnitFile[],
-  {
-    apiServerIp,
-    hasSwap,
-    ip,
-  }: { readonly apiServerIp: string | undefined; readonly hasSwap: boolean; readonly ip: string },
+  { site, hasSwap, ip }: { readonly site: ComponentSite | undefined; readonly hasSwap: boolean; readonly ip: string },
 ): KubeletLaunch {
   const { words, ignored } = kubeletCommand(disk, units);
   const [program = "", ...args] = words;
@@ -117,7 +114,7 @@ export function kubeletLaunch(
   );
   const configuration = withServerFlags(Object.assign({}, file, ...overrides) as Configuration, flags);
   const failure =
-    (apiServerIp === undefined ? undefined : credentialFailure(disk, { configuration, flags, apiServerIp })) ??
+    (site && credentialFailure(disk, { configuration, flags, site })) ??
     serverFailure(disk, configuration, ip) ??
     runtimeFailure(configuration) ??
     resourceFailure(configuration) ??
@@ -209,10 +206,10 @@ function parseConfiguration(text: string): Configuration | string {
 interface Credentials {
   readonly configuration: Configuration;
   readonly flags: Flags;
-  readonly apiServerIp: string;
+  readonly site: ComponentSite;
 }
 
-function credentialFailure(disk: Disk, { configuration, flags, apiServerIp }: Credentials): KubeletFailure | undefined {
+function credentialFailure(disk: Disk, { configuration, flags, site }: Credentials): KubeletFailure | undefined {
   const caFile = configuration.authentication?.x509?.clientCAFile ?? "";
   if (caFile !== "" && fileAt(disk, caFile) === undefined) {
     const reason = `unable to load client CA file ${caFile}: open ${caFile}: no such file or directory`;
@@ -220,7 +217,7 @@ function credentialFailure(disk: Disk, { configuration, flags, apiServerIp }: Cr
   }
   const path = flags.get("kubeconfig");
   if (path === undefined) return commandFailed("workbook: not simulated: a kubelet without --kubeconfig");
-  const access = readKubeconfig(disk, path, apiServerIp);
+  const access = readKubeconfig(path, site);
   if ("problem" in access) {
     const reason = goQuote(`unable to read existing bootstrap client config from ${path}: ${access.problem}`);
     const first = fileAt(disk, path) === undefined ? [] : [`bootstrap.go:241] "Unhandled Error" err=${reason}`];

@@ -67,7 +67,7 @@ export function kubeadmVersion({ machine }: KubeadmInvocation): string {
 export function clientProblem({ context, site }: KubeadmInvocation, path: string): string | undefined {
   if (fileAt(context.disk, path) === undefined)
     return `failed to load admin kubeconfig: open ${path}: no such file or directory`;
-  const access = readKubeconfig(context.disk, path, site.serverIp);
+  const access = readKubeconfig(path, { ...context, apiServerIp: site.serverIp });
   if ("problem" in access) return `failed to load admin kubeconfig: ${access.problem}`;
   const isValid = (access.certificate?.until ?? 0) > context.epochMillis + context.now;
   return access.connectionProblem ?? (isValid ? undefined : "Unauthorized");

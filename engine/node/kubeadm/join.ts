@@ -117,12 +117,17 @@ function flagProblem({ has, value, operands }: KubeadmInvocation): ToolResult | 
   return keyProblem(value("certificate-key"));
 }
 
-function discover({ value, values, operands, site, apiAccess }: KubeadmInvocation, client: KubeadmClient): ToolResult {
+function discover(
+  { value, values, operands, site, apiAccess, context }: KubeadmInvocation,
+  client: KubeadmClient,
+): ToolResult {
   const discoveryError = (reason: string): ToolResult =>
     kubeadmError(`error execution phase preflight: couldn't validate the identity of the API Server: ${reason}`);
   const found = client({ method: "GET", path: `/api/v1/nodes/${site.name}` });
   const refused = found === undefined ? `dial tcp ${site.serverIp}:6443: connect: connection refused` : undefined;
-  const unreachable = connectionProblem(`https://${operands[0] ?? value("endpoint")}`, site.serverIp) ?? refused;
+  const unreachable =
+    connectionProblem(`https://${operands[0] ?? value("endpoint")}`, { ...context, apiServerIp: site.serverIp }) ??
+    refused;
   if (unreachable !== undefined) return discoveryError(`failed to request the cluster-info ConfigMap: ${unreachable}`);
   // The node does not trust the server yet, so it asks without its token.
   const info = apiAccess.request({ method: "GET", path: "/api/v1/namespaces/kube-public/configmaps/cluster-info" });

@@ -15,7 +15,7 @@ export function requestApiServer(
 ): FetchResponse {
   const { network } = state.settings;
   if (network === undefined) return { kind: "unreachable" };
-  if (exchange.kind === "tcp") return { kind: "accepted", latencyMillis: 0 };
+  if (exchange.kind === "tcp") return { kind: "accepted", latencyMillis: 0, apiServerIp: network.apiServer };
   if (exchange.kind === "grpc") return { kind: "silent" };
   if (exchange.isTls !== true) return { kind: "http", status: 400, latencyMillis: 1, body: HTTP_TO_HTTPS };
   if (exchange.isWary === true) return { kind: "untrusted" };

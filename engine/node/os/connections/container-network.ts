@@ -21,6 +21,12 @@ export interface NetworkStepContext {
 
 type NamespaceAddressing = Omit<ContainerNetwork, "fetch" | "query" | "enter" | "clock">;
 
+/** The network of the node's own processes. */
+export function hostNetworkOf(state: RuntimeState, context: NetworkStepContext): ContainerNetwork {
+  const { ip, name: space } = state.settings.node;
+  return containerNetworkAt(state, { ip, gateway: "", prefixLength: 24, isHostNetwork: true, space }, context);
+}
+
 export function containerNetworkAt(
   state: RuntimeState,
   addressing: NamespaceAddressing,

@@ -8,6 +8,9 @@ import type { TaskContext } from "../processes/task.ts";
 import type { DnsQueryResult } from "../processes/container-network.ts";
 import { addressInHosts, HOSTS_PATH, nameInHosts } from "../../../foundations/formats/hosts.ts";
 
+/** What a program needs to resolve names and to connect. */
+export type ClientSite = Pick<TaskContext, "disk" | "hostname" | "inside">;
+
 /** The parsed /etc/resolv.conf. */
 export interface ResolvConf {
   readonly servers: readonly string[];
@@ -15,7 +18,7 @@ export interface ResolvConf {
   readonly ndots: number;
 }
 
-export function resolvConfOf({ disk }: TaskContext): ResolvConf {
+export function resolvConfOf({ disk }: ClientSite): ResolvConf {
   const lines = (fileAt(disk, "/etc/resolv.conf")?.text ?? "").split("\n").map((line) => line.split(/\s+/));
   const valuesOf = (keyword: string): readonly string[] =>
     lines.filter(([first]) => first === keyword).flatMap((words) => words.slice(1).filter((word) => word !== ""));
@@ -45,7 +48,7 @@ export type HostResolution =
   | { readonly kind: "not-simulated"; readonly what: string };
 
 /** The address that a program connects to. */
-export function resolve(host: string, context: TaskContext): HostResolution {
+export function resolve(host: string, context: ClientSite): HostResolution {
   const { inside, hostname } = context;
   const isLoopback = host.toLowerCase() === "localhost" || host === "0.0.0.0" || host.startsWith("127.");
   // Loopback is distinct from the host's own address: it affects node ports and the source address that the server
@@ -98,7 +101,7 @@ export function candidatesOf(host: string, { search, ndots }: Pick<ResolvConf, "
   return dots >= ndots ? [host, ...searched] : [...searched, host];
 }
 
-function lookUp(host: string, context: TaskContext): HostResolution {
+function lookUp(host: string, context: ClientSite): HostResolution {
   const conf = resolvConfOf(context);
   const { query } = context.inside ?? {};
   if (query === undefined) return { kind: "unknown" };

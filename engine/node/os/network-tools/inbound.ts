@@ -5,19 +5,23 @@
 // reaches an NLB or ALB.
 import { type LoadBalancerCrossing, INTERNET_CLIENT } from "../../../network/stack/load-balancer-crossing.ts";
 import type { Device, Fabric, NetNamespace } from "../../../network/stack/fabric.ts";
+import { rangeOf } from "../../../network/stack/netlink.ts";
+import { isWithin } from "../../../network/stack/routing.ts";
 import type { RuntimeState } from "../../state.ts";
 import type { Networks } from "../connections/network-state.ts";
 import type { ConnectResult, ConnectOptions } from "../connections/connection.ts";
 import { connect } from "./connect.ts";
 import { gateway, simpleHost, OUTSIDE } from "./remote-hosts.ts";
-import { gatewayOf, macOf, routesOf, SWITCH, routesToPods } from "./node-fabric.ts";
+import { gatewayOf, macOf, NODE_PREFIX, routesOf, SWITCH, routesToPods } from "./node-fabric.ts";
 
 /** Opens a connection from outside the cluster. Without a configured internet client, it comes from the gateway. */
 export function connectInbound(state: RuntimeState, networks: Networks, opening: ConnectOptions): ConnectResult {
   if (opening.crossing !== undefined) return connectThroughLoadBalancer(state, networks, opening, opening.crossing);
   const { node, network } = state.settings;
   const visitor = network?.internet?.visitor;
-  const balancer = opening.ip === node.ip ? undefined : node.ip.replace(/\d+$/, "254");
+  // The gateway finds an address of the nodes' subnet by ARP. Any other is routed to this node.
+  const isOnLink = isWithin(rangeOf(node.ip, NODE_PREFIX), opening.ip);
+  const balancer = isOnLink ? undefined : node.ip.replace(/\d+$/, "254");
   const extraFabric: Fabric = {
     spaces: {
       gateway: balancer === undefined ? gateway(state) : withGatewayRoute(gateway(state), opening.ip, balancer),

@@ -13,6 +13,7 @@ import type {
 import { takeAll } from "../../../foundations/posix/shell/pipes.ts";
 import { runSynchronously } from "../../../foundations/posix/tool.ts";
 import { outputsOf } from "../../container-runtime/log-text.ts";
+import { dial } from "../connections/dial.ts";
 import { filesIn } from "../files/host-files.ts";
 import { parentOf } from "../files/permissions.ts";
 import { type ClientState, exited, type TaskContext, withContext } from "../processes/task.ts";
@@ -50,6 +51,7 @@ function answerTo(
 ): MachineAnswer | undefined {
   if (request.kind === "stdin") return readInput(client, program, context);
   if (request.kind === "terminal") return { kind: "missing" };
+  if (request.kind === "dial") return { kind: "dialed", result: dial(request, context) };
   const substituted = request.kind === "read" ? get(client.files ?? null, request.path) : undefined;
   if (substituted !== undefined) return { kind: "file", text: substituted };
   // The learner does not see what a client reads.

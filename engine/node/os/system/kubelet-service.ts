@@ -9,6 +9,8 @@ import { hasKubeadmFiles } from "../files/host-paths.ts";
 import { MANIFESTS } from "../files/manifest-directory.ts";
 import { nodeDisk } from "../files/node-disk.ts";
 import { pki } from "../../component-startup/index.ts";
+import { hostNetworkOf } from "../connections/container-network.ts";
+import { networkAccess } from "../connections/network-access.ts";
 import { awaitReply } from "../../queries.ts";
 import type { RuntimeState } from "../../state.ts";
 import {
@@ -47,13 +49,20 @@ function launchOf(state: RuntimeState, now: Millis): KubeletLaunch {
   const disk = diskIn(state);
   const expired = hasKubeadmFiles(state) ? certificateExpiryFailure(state, now) : undefined;
   if (expired !== undefined) return { failure: expired };
-  const server = hasKubeadmFiles(state) ? (network?.apiServer ?? node.ip) : undefined;
+  const site = hasKubeadmFiles(state)
+    ? {
+        disk,
+        hostname: node.name,
+        apiServerIp: network?.apiServer ?? node.ip,
+        inside: hostNetworkOf(state, { now, networks: networkAccess(state, now), visits: [] }),
+      }
+    : undefined;
   // Without kubeadm's files and without edits, the page need not fetch the code that reads them.
   const hasSwap = Object.keys(systemOf(state).swaps).length > 0;
-  const isDefaultSetup = !hasSwap && server === undefined && isUnedited(state, disk);
+  const isDefaultSetup = !hasSwap && site === undefined && isUnedited(state, disk);
   const fromFiles = isDefaultSetup
     ? {}
-    : pki.kubeletLaunch(disk, state.kubelet?.units ?? KUBELET_UNITS, { apiServerIp: server, hasSwap, ip: node.ip });
+    : pki.kubeletLaunch(disk, state.kubelet?.units ?? KUBELET_UNITS, { site, hasSwap, ip: node.ip });
   const launch: KubeletLaunch = { ...runtimeFailure(state), ...fromFiles };
   return cgroupVersionOf(state) === 2 || launch.allowsCgroupV1 === true
     ? launch

@@ -70,7 +70,7 @@ export function startKubeProxy(
   }
   const { text, configuration, server } = files;
   const mode = configuration.mode || "iptables";
-  const unreachable = server === undefined ? undefined : connectionProblem(server, context.apiServerIp ?? "");
+  const unreachable = server === undefined ? undefined : connectionProblem(server, context);
   for (const line of STARTUP_LOG_BY_MODE[mode] ?? []) log(line);
   if (unreachable !== undefined) log(`E reflector.go:227] "Failed to watch" err="${unreachable}"`);
   const flags = args.filter((word) => word.startsWith("-") && !/^--(?:config|hostname-override)(?:=|$)/.test(word));

@@ -35,12 +35,10 @@ import { PLUGIN_DIRECTORY, PLUGINS } from "../files/plugin-files.ts";
 import { nft, plainIpvsadm } from "./packet-rules.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import type { SignalMessage } from "../processes/process-table.ts";
-import { containerNetworkAt } from "../connections/container-network.ts";
+import { hostNetworkOf } from "../connections/container-network.ts";
 import { contextFor, insideOf } from "../../container-runtime/run.ts";
 import type { RuntimeState } from "../../state.ts";
 import type { TaskContext, Program, LoggedRequest } from "../processes/task.ts";
-import type { ContainerNetwork } from "../processes/container-network.ts";
-import type { NetworkAccess } from "../connections/network-state.ts";
 
 /** The tools of the `installation` part. */
 const INSTALLERS =
@@ -63,7 +61,7 @@ export function contextOf(state: RuntimeState, moment: Moment, machine: NodeMach
           : nodeFile(machine.state, path, { now: moment.now, processes }),
     },
     visits,
-    inside: insideOfNode(state, moment.now, networks, visits),
+    inside: hostNetworkOf(state, { now: moment.now, networks, visits }),
     networks,
     isNetworkAdmin: true,
     log: [],
@@ -263,20 +261,6 @@ function enterNamedNetns({ words, ...call }: AppletCall, context: TaskContext): 
     { ...call, words: ["ip", "netns", "exec", name, ...(words.length > 2 ? words.slice(2) : ["bash"])] },
     context,
     "iproute2",
-  );
-}
-
-function insideOfNode(
-  state: RuntimeState,
-  now: number,
-  networks: NetworkAccess,
-  visits: LoggedRequest[],
-): ContainerNetwork {
-  const { ip, name: space } = state.settings.node;
-  return containerNetworkAt(
-    state,
-    { ip, gateway: "", prefixLength: 24, isHostNetwork: true, space },
-    { now, networks, visits },
   );
 }
 
