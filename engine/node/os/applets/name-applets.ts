@@ -110,8 +110,8 @@ interface DigOptions {
   readonly server: string | undefined;
   readonly isShort: boolean;
   readonly isSearched: boolean;
-  /** After `+noall`: the sections that were asked for again. */
-  readonly sections?: readonly string[];
+  /** The parts of the output that `+NAME` and `+noNAME` have left on. */
+  readonly shown: readonly string[];
   /** The largest answer that is taken by UDP; undefined with `+noedns`, where it is 512. */
   readonly bufferBytes: number | undefined;
   readonly isTcp: boolean;
@@ -143,7 +143,7 @@ export function dig({ words }: AppletCall, context: TaskContext): AppletResult {
 
 function parseDigArgs(words: readonly string[]): DigOptions {
   const defaults = { name: "", type: "A", server: undefined, isShort: false, isSearched: false, isTcp: false } as const;
-  let call: DigOptions = { ...defaults, bufferBytes: EDNS_BYTES, tries: 3, problem: undefined };
+  let call: DigOptions = { ...defaults, bufferBytes: EDNS_BYTES, tries: 3, shown: OUTPUT_PARTS, problem: undefined };
   for (let at = 1; at < words.length; at++) {
     const word = words[at] ?? "";
     if (word === "-x") call = { ...call, name: reverseName(words[++at] ?? ""), type: "PTR" };
@@ -163,10 +163,17 @@ function withWord(call: DigOptions, word: string, isType: boolean): DigOptions {
   if (word === "+tcp") return { ...call, isTcp: true };
   if (word === "+noedns") return { ...call, bufferBytes: undefined };
   if (/^\+bufsize=\d+$/.test(word)) return { ...call, bufferBytes: Number(word.slice("+bufsize=".length)) };
-  if (word === "+noall") return { ...call, sections: [] };
-  if (word === "+answer" || word === "+additional")
-    return call.sections === undefined ? call : { ...call, sections: [...call.sections, word] };
-  return withOperand(call, word, isType);
+  return withOutputPart(call, word) ?? withOperand(call, word, isType);
+}
+
+const OUTPUT_PARTS = ["cmd", "comments", "question", "answer", "authority", "additional", "stats"];
+
+function withOutputPart(call: DigOptions, word: string): DigOptions | undefined {
+  const [, negation, name = ""] = /^\+(no)?(\w+)$/.exec(word) ?? [];
+  const named = OUTPUT_PARTS.filter((part) => name === part || name === "all");
+  if (named.length === 0) return undefined;
+  const others = call.shown.filter((part) => !named.includes(part));
+  return { ...call, shown: negation === undefined ? [...others, ...named] : others };
 }
 
 function withOperand(call: DigOptions, word: string, isType: boolean): DigOptions {
@@ -202,12 +209,9 @@ function formatDigResponse(call: DigOptions, { server, reply, context }: DigResp
   const isTruncated = !call.isTcp && sizeOf(call, reply, true) > Math.max(PLAIN_BYTES, call.bufferBytes ?? 0);
   const retried = isTruncated ? ";; Truncated, retrying in TCP mode.\n" : "";
   const finalCall = { ...call, isTcp: call.isTcp || isTruncated };
-  const chosen = call.sections
-    ?.map((name) => formatRecords(name === "+answer" ? reply.records : reply.additional))
-    .join("");
   const text = call.isShort
     ? reply.records.map(formatShortRecord).join("")
-    : (chosen ?? formatFullResponse(finalCall, { server, reply, context }));
+    : formatFullResponse(finalCall, { server, reply, context });
   return { code: 0, stdout: retried + text, stderr };
 }
 
@@ -243,20 +247,34 @@ function formatFullResponse(
   const [day = "", month = "", date = ""] = printDay(millis).split(/ +/);
   const year = yearOf(millis);
   const authority = reply.records.length === 0 && reply.isAuthoritative ? 1 : 0;
-  return [
-    `\n; <<>> DiG 9.18.33 <<>> ${call.name}${call.type === "A" ? "" : ` ${call.type}`}\n;; global options: +cmd\n;; Got answer:\n`,
-    `;; ->>HEADER<<- opcode: QUERY, status: ${reply.code}, id: ${id}\n`,
+  const part = (name: string, text: string): string => (call.shown.includes(name) ? text : "");
+  const section = (name: string, rows: string): string =>
+    rows === ""
+      ? ""
+      : part(name, part("comments", `;; ${name.toUpperCase()} SECTION:\n`) + rows + part("comments", "\n"));
+  const header = [
+    `;; Got answer:\n;; ->>HEADER<<- opcode: QUERY, status: ${reply.code}, id: ${id}\n`,
     `;; flags: ${flags}; QUERY: 1, ANSWER: ${reply.records.length}, AUTHORITY: ${authority}, ADDITIONAL: ${reply.additional.length + (call.bufferBytes === undefined ? 0 : 1)}\n`,
     ...(reply.isAuthoritative ? [";; WARNING: recursion requested but not available\n"] : []),
     call.bufferBytes === undefined
       ? "\n"
       : `\n;; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: ${call.bufferBytes}\n; COOKIE: ${cookieOf(id)} (echoed)\n`,
-    `;; QUESTION SECTION:\n;${inColumns([`${call.name}.`, "IN", call.type], COLUMNS.slice(1))}\n\n`,
-    reply.records.length === 0 ? "" : `;; ANSWER SECTION:\n${formatRecords(reply.records)}\n`,
-    authority === 0 ? "" : `;; AUTHORITY SECTION:\n${authorityOf(context)}\n`,
-    reply.additional.length === 0 ? "" : `;; ADDITIONAL SECTION:\n${formatRecords(reply.additional)}\n`,
+  ];
+  const statistics = [
     `;; Query time: 0 msec\n;; SERVER: ${server}#53(${call.server ?? server}) (${call.isTcp ? "TCP" : "UDP"})\n;; WHEN: ${day} ${month} ${date} ${printTime(millis)} UTC ${year}\n`,
     `;; MSG SIZE  rcvd: ${receivedSize(call, reply)}\n\n`,
+  ];
+  return [
+    part(
+      "cmd",
+      `\n; <<>> DiG 9.18.33 <<>> ${call.name}${call.type === "A" ? "" : ` ${call.type}`}\n;; global options: +cmd\n`,
+    ),
+    part("comments", header.join("")),
+    section("question", `;${inColumns([`${call.name}.`, "IN", call.type], COLUMNS.slice(1))}\n`),
+    section("answer", formatRecords(reply.records)),
+    section("authority", authority === 0 ? "" : authorityOf(context)),
+    section("additional", formatRecords(reply.additional)),
+    part("stats", statistics.join("")),
   ].join("");
 }
 

@@ -106,7 +106,8 @@ function lookUp(host: string, context: ClientSite): HostResolution {
   const { query } = context.inside ?? {};
   if (query === undefined) return { kind: "unknown" };
   const names = candidatesOf(host, conf);
-  // Source: musl src/network/lookup_name.c: a name with at least ndots dots is never searched.
+  // Source: musl src/network/lookup_name.c: a name with at least ndots dots is never searched, and the search
+  // goes on only after NXDOMAIN.
   const isMusl = fileAt(context.disk, "/etc/alpine-release") !== undefined;
   for (const name of isMusl && names[0] === host ? [host] : names) {
     const reply = firstReply(conf.servers, (server) => query(server, { name, type: "A" }));
@@ -115,6 +116,7 @@ function lookUp(host: string, context: ClientSite): HostResolution {
     if (what !== undefined) return { kind: "not-simulated", what };
     const [ip, ...others] = addressesIn(reply.records);
     if (ip !== undefined) return { kind: "address", ip, others, names: namesIn(reply.records) };
+    if (isMusl && reply.code !== "NXDOMAIN") break;
   }
   return { kind: "unknown" };
 }
