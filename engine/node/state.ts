@@ -1,5 +1,5 @@
 // The state of a node's container runtime.
-import type { AttachedLine } from "../foundations/posix/session-state.ts";
+import type { AttachedLine } from "../foundations/formats/session-state.ts";
 import type { NodeSystem } from "./os/system/system.ts";
 import type { NotSimulated } from "../foundations/kernel/not-simulated.ts";
 import type { KubeletService } from "./os/system/kubelet-unit.ts";
@@ -48,6 +48,8 @@ export interface RuntimeState {
   readonly nextHost: number;
   /** The pod range has been gone through once. */
   readonly hasWrapped: boolean;
+  /** The bridge plugin has created the default bridge, which stays until the node reboots. */
+  readonly hasBridge?: true;
   readonly watches: SortedMap<number, ProbeWatch>;
   /** Subscriptions to a Pod's response to a request, keyed by `address id`. */
   readonly observers: SortedMap<string, Observer>;

@@ -21,7 +21,7 @@ commands:
     cases: --quiet --digests --no-trunc
   pods:
     node: worker-1
-    cases: --quiet --latest --last=1 --state=notready --name=one --namespace=other --no-trunc
+    cases: --quiet --latest --last=1 --state=notready --name=one --namespace=other --no-trunc --label=run=one
   ps:
     node: worker-1
     cases: |

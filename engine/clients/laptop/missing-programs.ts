@@ -3,6 +3,10 @@ import { usage } from "../../foundations/posix/usage/usage.ts";
 
 const CLUSTER_TOOLS = "minikube kind k3d k3s k0s microk8s colima eksctl kops".split(" ");
 
+/** The Kubernetes documentation uses these beside openssl. */
+// cspell:ignore cfssl cfssljson easyrsa
+const CERTIFICATE_TOOLS = ["cfssl", "cfssljson", "easyrsa"];
+
 /** By a word of the command line. The first that fits is shown. */
 const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
   [/^kubectl$/, "run kubectl on its own"],
@@ -16,6 +20,8 @@ const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
 ];
 
 export function missingProgramProblem([name = "", ...args]: readonly string[]): string {
+  if (CERTIFICATE_TOOLS.includes(name))
+    return "not simulated: this program; use openssl for keys, requests and certificates";
   if (!CLUSTER_TOOLS.includes(name))
     return usage.hasReally("laptop", name) ? "not simulated: this program on the laptop" : "not found";
   const [, instead = "a cluster is already running, so continue with kubectl get nodes"] =

@@ -9,7 +9,7 @@ import {
   type ToRuntime,
   holdsNetwork,
 } from "./cri.ts";
-import { attachedLineOf } from "../../foundations/posix/session-state.ts";
+import { attachedLineOf } from "../../foundations/formats/session-state.ts";
 import { withEcho } from "./attached-lines.ts";
 import { describedImage, imageOn, needsDescription, withImage, withoutImages } from "./image-store.ts";
 import { pull } from "./pull.ts";
@@ -235,6 +235,7 @@ function runSandbox(start: RuntimeState, id: number, config: SandboxConfig, mome
     hostVolumes: cniResult?.hostVolumes ?? state.hostVolumes,
     nextHost: address.nextHost,
     hasWrapped: address.hasWrapped,
+    ...(!config.isHostNetwork && sandbox.conflist === undefined && { hasBridge: true as const }),
     sandboxes: set(state.sandboxes, sandboxId, sandbox),
   };
   const message = { kind: "cri-reply", id, reply: { kind: "sandbox", sandbox: view } };

@@ -92,6 +92,8 @@ export interface SandboxConfig {
   readonly name: string;
   readonly namespace: string;
   readonly attempt: number;
+  /** The Pod's labels when the sandbox was created. */
+  readonly labels?: Readonly<Record<string, string>>;
   readonly hostname: string;
   /** The part of the Pod's FQDN after its hostname: `web.default.svc.cluster.local`. */
   readonly domain?: string;

@@ -5,7 +5,7 @@ export const FLAGS = {
   images: "q|quiet digests no-trunc",
   inspect: "o|output= q|quiet template=",
   logs: "t|timestamps tail=",
-  pods: "q|quiet l|latest n|last= s|state= name= namespace= no-trunc",
+  pods: "q|quiet l|latest n|last= s|state= name= namespace= no-trunc label=",
   ps: "q|quiet l|latest n|last= s|state= name= namespace= no-trunc a|all p|pod= label= o|output=",
   pull: "creds=",
   rm: "a|all f|force",

@@ -4,7 +4,8 @@ import { parseLine } from "../../../foundations/formats/grammar.ts";
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import { values } from "../../../foundations/kernel/sorted-map.ts";
 import { fail, joinLines, notSimulated, type ToolResult, stdoutResult } from "../../../foundations/posix/tool.ts";
-import { fullImageName, imageOn, withImage, withoutImages } from "../image-store.ts";
+import { fullImageName, imageOn, imageView, withImage, withoutImages } from "../image-store.ts";
+import { pause } from "../../applications/images/tools.ts";
 import { resolvePull } from "../pull.ts";
 import type { ImageView } from "../cri.ts";
 import { fileAt } from "../../os/files/file-system.ts";
@@ -20,9 +21,15 @@ import { FLAGS } from "./flags.ts";
 const idOf = ({ built, id }: ImageView): string => built?.id ?? id.replace(/^.*@/, "");
 const repositoryIn = (reference: string): string => reference.replace(/@.*|:[^:/]*$/, "");
 
+/** containerd 2.2's default, which it pulls for its first sandbox and then pins. */
+const SANDBOX_IMAGE = "registry.k8s.io/pause:3.10.1";
+
 /** A node that has the whole catalogue lists what its containers use. */
 function imagesOn(state: RuntimeState): readonly ImageView[] {
-  const used = values(state.containers).flatMap(({ config }) => imageOn(state, config.image) ?? []);
+  const used = [
+    ...values(state.containers).flatMap(({ config }) => imageOn(state, config.image) ?? []),
+    ...(state.sandboxes === null ? [] : [imageView(SANDBOX_IMAGE, pause, "registry")]),
+  ];
   const listed = values(state.images);
   const unlisted = used.filter(({ reference }) => !listed.some((image) => image.reference === reference));
   return [...listed, ...new Map(unlisted.map((image) => [image.reference, image])).values()];
@@ -31,7 +38,9 @@ function imagesOn(state: RuntimeState): readonly ImageView[] {
 export function findImage(name: string, state: RuntimeState): ImageView | undefined {
   const isId = /^(?:sha256:)?[\da-f]{3,}$/.test(name);
   const prefix = `sha256:${name.replace("sha256:", "")}`;
-  return imageOn(state, name) ?? imagesOn(state).find((image) => isId && idOf(image).startsWith(prefix));
+  const isNamed = (image: ImageView): boolean =>
+    isId ? idOf(image).startsWith(prefix) : image.reference === fullImageName(name);
+  return imageOn(state, name) ?? imagesOn(state).find(isNamed);
 }
 
 export function images(words: readonly string[], state: RuntimeState): ToolResult {

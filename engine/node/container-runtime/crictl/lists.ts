@@ -1,5 +1,5 @@
 // crictl pods and crictl ps. Follows kubernetes-sigs/cri-tools cmd/crictl/container.go, sandbox.go.
-// Not modeled: filters by a Pod's label, by image and ID, and any format but the table and `ps -o json`.
+// Not modeled: filters by image and ID, and any format but the table and `ps -o json`.
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, values } from "../../../foundations/kernel/sorted-map.ts";
 import type { Options } from "../../../foundations/posix/options.ts";
@@ -10,15 +10,18 @@ import { ageOf, truncateId, table } from "./table.ts";
 import type { ContainerView, SandboxView } from "../cri.ts";
 import type { RuntimeState } from "../../state.ts";
 import { FLAGS } from "./flags.ts";
-import { listedContainer } from "./messages.ts";
+import { containerLabelsOf, listedContainer, sandboxLabelsOf } from "./messages.ts";
 
-/** `pods [-q] [--name REGEX] [--namespace REGEX] [-s ready|notready] [-l] [-n COUNT]`. */
+/** `pods [-q] [--name REGEX] [--namespace REGEX] [--label KEY=VALUE] [-s ready|notready] [-l] [-n COUNT]`. */
 export function pods(words: readonly string[], state: RuntimeState, now: Millis): ToolResult {
   const options = flagsOf(FLAGS.pods, words, 0);
   const stateFilter = options.value("s")?.toLowerCase();
   if (stateFilter !== undefined && stateFilter !== "ready" && stateFilter !== "notready")
     return fatal("listing pod sandboxes: --state should be ready or notready");
+  const refusal = refusedLabel(options, "pods");
+  if (refusal !== undefined) return refusal;
   const views = values(state.sandboxes)
+    .filter((sandbox) => hasLabels(options, sandboxLabelsOf(sandbox)))
     .map((sandbox) => sandbox.view)
     .filter((pod) => ignoresState(options) || stateFilter === undefined || pod.state === stateFilter);
   return printList(options, "pods", {
@@ -42,15 +45,17 @@ export function containers(words: readonly string[], state: RuntimeState, now: M
   const stateFilter = options.value("s")?.toLowerCase() ?? (options.has("a") ? undefined : "running");
   if (stateFilter !== undefined && stateFilter !== "unknown" && !Object.hasOwn(STATES, stateFilter))
     return fatal("listing containers: --state should be one of created, running, exited or unknown");
-  const malformed = options.values("label").find((label) => !/^[^=,]+=[^=,]*$/.test(label));
-  if (malformed !== undefined) return notSimulated("crictl", `ps --label ${malformed}`);
+  const refusal = refusedLabel(options, "ps");
+  if (refusal !== undefined) return refusal;
   const format = options.value("o") ?? "table";
   if (format !== "table" && format !== "json") return notSimulated("crictl", `ps -o ${format}`);
   const podOf = (view: ContainerView): SandboxView | undefined => get(state.sandboxes, view.sandbox)?.view;
   const views = values(state.containers)
+    .filter((container) =>
+      hasLabels(options, containerLabelsOf(container, get(state.sandboxes, container.view.sandbox))),
+    )
     .map((container) => container.view)
     .filter((view) => ignoresState(options) || stateFilter === undefined || view.state === stateFilter)
-    .filter((view) => options.values("label").every((label) => labelsOf(view, podOf(view)).includes(label)))
     .filter((view) => view.sandbox.startsWith(options.value("p") ?? ""));
   return printList(options, "ps", {
     views,
@@ -71,10 +76,14 @@ function containersAsJson(views: readonly ContainerView[], state: RuntimeState):
   return `${JSON.stringify({ containers: found.map((container) => listedContainer(state, container)) }, null, 2)}\n`;
 }
 
-/** A container lacks its Pod's own labels. Source: kubernetes pkg/kubelet/kuberuntime/labels.go, newContainerLabels. */
-function labelsOf({ name, uid }: ContainerView, pod: SandboxView | undefined): readonly string[] {
-  const labels = { "container.name": name, "pod.name": pod?.name, "pod.namespace": pod?.namespace, "pod.uid": uid };
-  return Object.entries(labels).map(([key, value]) => `io.kubernetes.${key}=${value}`);
+function refusedLabel(options: Options, command: string): ToolResult | undefined {
+  const malformed = options.values("label").find((label) => !/^[^=,]+=[^=,]*$/.test(label));
+  return malformed === undefined ? undefined : notSimulated("crictl", `${command} --label ${malformed}`);
+}
+
+function hasLabels(options: Options, labels: Readonly<Record<string, string>>): boolean {
+  const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+  return options.values("label").every((label) => pairs.includes(label));
 }
 
 /** With -l or -n the state does not count. */

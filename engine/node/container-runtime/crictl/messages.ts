@@ -29,6 +29,12 @@ function labelsOf({ config }: Sandbox): Readonly<Record<string, string>> {
   };
 }
 
+/** Unlike a container, a sandbox also has its Pod's own labels. */
+export function sandboxLabelsOf(sandbox: Sandbox): Readonly<Record<string, string>> {
+  const labels = Object.entries({ ...sandbox.config.labels, ...labelsOf(sandbox) });
+  return Object.fromEntries(labels.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+}
+
 const STATES = { created: "CONTAINER_CREATED", running: "CONTAINER_RUNNING", exited: "CONTAINER_EXITED" } as const;
 
 export function containerStatus(state: RuntimeState, container: Container, processes: readonly HostProcess[]): Message {
@@ -83,7 +89,7 @@ export function listedContainer(state: RuntimeState, container: Container): Mess
   };
 }
 
-function containerLabelsOf({ view }: Container, sandbox: Sandbox | undefined): Readonly<Record<string, string>> {
+export function containerLabelsOf({ view }: Container, sandbox: Sandbox | undefined): Readonly<Record<string, string>> {
   return { "io.kubernetes.container.name": view.name, ...(sandbox === undefined ? {} : labelsOf(sandbox)) };
 }
 
@@ -149,7 +155,7 @@ export function sandboxStatus(state: RuntimeState, sandbox: Sandbox, processes: 
     annotations: {},
     createdAt: dateOf(state, view.createdAt),
     id: view.id,
-    labels: labelsOf(sandbox),
+    labels: sandboxLabelsOf(sandbox),
     linux: { namespaces: { options } },
     metadata: { attempt: view.attempt, name: view.name, namespace: view.namespace, uid: view.uid },
     network: { additionalIps: [], ip: isHostNetwork ? "" : view.ip },

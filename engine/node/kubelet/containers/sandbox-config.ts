@@ -18,12 +18,13 @@ export function sandboxConfigOf(
     readonly runtimeHandler: string | undefined;
   },
 ): SandboxConfig {
-  const { name, namespace, uid } = pod.metadata;
+  const { name, namespace, uid, labels } = pod.metadata;
   return {
     uid,
     name,
     namespace,
     attempt,
+    ...(labels && { labels }),
     ...namesOf(pod, settings.node.name),
     ...(runtimeHandler === undefined ? {} : { runtimeHandler }),
     ...memoryLimitOf(pod),

@@ -117,9 +117,13 @@ function formatRoutes(call: IpCall, selector: RouteSpec): string {
   const { fabric, space, netns } = tablesOf(call);
   const hopText = (hop: NextHop): string =>
     `${call.flags.has("-oneline") ? "\\" : "\n"}\t${nextHopText(hop)} ${netns.devices[hop.device]?.isUp === true ? "" : "dead "}${hasCarrier(fabric, space, hop.device) ? "" : "linkdown "}`;
+  const linkState = ({ device, nextHops }: RouteEntry): string => {
+    const isShown = call.dialect === "iproute2" && nextHops === undefined && netns.devices[device]?.isUp === true;
+    return isShown && !hasCarrier(fabric, space, device) ? "linkdown " : "";
+  };
   return joinLines(
     matchingRoutes(netns, selector).map(
-      (route) => formatRoute(route, call, selector) + (route.nextHops ?? []).map(hopText).join(""),
+      (route) => formatRoute(route, call, selector) + linkState(route) + (route.nextHops ?? []).map(hopText).join(""),
     ),
   );
 }

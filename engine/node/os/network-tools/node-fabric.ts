@@ -173,6 +173,7 @@ function spaceOfNode(
     isUp: true,
     addresses: [{ ip: bridge, prefixLength }],
   };
+  const hasBridge = pods.length > 0 || state.hasBridge === true;
   const local: readonly RouteEntry[] = [{ to: node.podCidr, device: "cni0", source: bridge, by: "kernel" }];
   const rules = { ...proxy.chains, ...(state.settings.daemons === undefined ? TO_NAME_SERVER : {}) };
   // A custom CNI configuration decides for itself whether to masquerade.
@@ -182,14 +183,14 @@ function spaceOfNode(
     devices: {
       lo: LO,
       eth0,
-      ...(pods.length > 0 ? { cni0 } : {}),
+      ...(hasBridge ? { cni0 } : {}),
       ...hostVeths(pods),
       ...ipvsDevice(state, proxy.addresses),
     },
     routes: routesOf(
       { to: "0.0.0.0/0", via: gatewayOf(node.ip), device: "eth0", by: "boot" },
       ...(underlay === undefined ? routesToPods(state, node.podCidr) : []),
-      ...(pods.length > 0 ? local : []),
+      ...(hasBridge ? local : []),
       { to: range, device: "eth0", source: node.ip, by: "kernel" },
       ...(underlay === undefined ? routesToNodes(state, range) : []),
     ),
