@@ -13,7 +13,7 @@ import {
   REPORT_STATE,
   restoreStatus,
   splitStateReport,
-} from "../../foundations/posix/session-state.ts";
+} from "../../foundations/formats/session-state.ts";
 import { commandsToReplay, computedNamesIn, mayExit, setsTrap } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
 import { HISTORY_SEPARATOR, HISTORY_VARIABLE } from "../../foundations/posix/shell/built-ins/history.ts";

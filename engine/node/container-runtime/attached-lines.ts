@@ -2,7 +2,7 @@
 // text and output belong in the container's log.
 import { splitSessionTrailer } from "../../foundations/formats/client-session.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
-import { type AttachedLine, splitStateReport } from "../../foundations/posix/session-state.ts";
+import { type AttachedLine, splitStateReport } from "../../foundations/formats/session-state.ts";
 import { linesOf } from "../../foundations/posix/tool.ts";
 import { type Container, withLog } from "../state.ts";
 import type { LogLine } from "./cri.ts";

@@ -26,7 +26,7 @@ import {
 } from "../session.ts";
 import { infosOf } from "../resources/visit.ts";
 import { sessionArgument, splitSessionTrailer } from "../../../foundations/formats/client-session.ts";
-import { restoreStatus } from "../../../foundations/posix/session-state.ts";
+import { restoreStatus } from "../../../foundations/formats/session-state.ts";
 import {
   becomesShell,
   enterShell,

@@ -66,8 +66,12 @@ export function* enterClient(
   { prompt, state }: OpenSession,
 ): CommandSteps<void> {
   const words = ["kubectl", "exec", pod.name, "-n", pod.namespace, "-c", container, "--", "sh", "-c"];
-  const client = { command: command.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" "), state };
+  const client = { command: commandLineOf(command), state };
   yield { kind: "enter", inside: { words, prompt, lines: [], client, ...identityOf(pod, container), ...onExit } };
+}
+
+export function commandLineOf(words: readonly string[]): string {
+  return words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" ");
 }
 
 interface Statuses {

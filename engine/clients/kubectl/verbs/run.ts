@@ -11,7 +11,7 @@ import { generate } from "./create/generate.ts";
 import { environmentProblems } from "./create/key-sources.ts";
 import { printStderr, exchange, now, print, printLine, type Session, type CommandSteps } from "../session.ts";
 import { waitForCondition, waitForDeletion } from "../workloads/waiting.ts";
-import { quotedWords } from "../../../foundations/posix/tool.ts";
+import { commandLineOf } from "./interactive.ts";
 import { cascadeOf } from "./delete.ts";
 import { attachOrFollow, showLog, attachInteractively } from "./attach.ts";
 
@@ -158,7 +158,7 @@ function* attachAndCleanUp(session: Session, name: string, cascade: string): Com
   const pod = { ...info, object: yield* waitForPhase(session, info, ["Running", "Succeeded", "Failed"]) };
   const container = textAt(rowsAt(pod.object, "spec", "containers")[0], "name");
   if (textAt(pod.object, "status", "phase") === "Running") {
-    const after = `${RESUMED}=1 ${quotedWords(["kubectl", ...session.invocation.argv.slice(1)])}`;
+    const after = `${RESUMED}=1 ${commandLineOf(["kubectl", ...session.invocation.argv.slice(1)])}`;
     const interactive = yield* attachInteractively(session, pod, { container, after });
     if (interactive === "typing") return 0;
     if (interactive === undefined) yield* showLog(session, pod, container, {});

@@ -31,7 +31,7 @@ import { openInput } from "../shell/interactive-shell.ts";
 import { type TaskContext, exited, type LaunchProblem, type Task, withContext } from "./task.ts";
 import { inputOf } from "./pending-input.ts";
 import { launchImageServer } from "./launch-server.ts";
-import { sessionKindOf } from "../../../foundations/posix/session-state.ts";
+import { sessionKindOf } from "../../../foundations/formats/session-state.ts";
 import { helpIn } from "./help.ts";
 
 /** Starts a program in a container, or returns the reason why it cannot be executed. */

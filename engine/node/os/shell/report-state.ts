@@ -1,6 +1,6 @@
 // Reports what a line of a session has computed, so that later lines get the values without computing them again.
 import { get, remove } from "../../../foundations/kernel/sorted-map.ts";
-import { stateReport } from "../../../foundations/posix/session-state.ts";
+import { stateReport } from "../../../foundations/formats/session-state.ts";
 import type { BuiltInCall } from "../../../foundations/posix/shell/host.ts";
 import { print } from "../../../foundations/posix/shell/messages.ts";
 import type { Shell } from "../../../foundations/posix/shell/state.ts";

@@ -3,7 +3,7 @@ import { visiblePid } from "../processes/new-shells.ts";
 import { nodeTools } from "../system/node-tools.ts";
 import { type TaskContext, exited, type Program, type ShellTask, type Task, withContext } from "../processes/task.ts";
 import { ADOPT } from "../../../foundations/posix/remote.ts";
-import { REPORT_STATE } from "../../../foundations/posix/session-state.ts";
+import { REPORT_STATE } from "../../../foundations/formats/session-state.ts";
 import { reportState } from "./report-state.ts";
 import type {
   BuiltInCall,

@@ -1,7 +1,7 @@
 // Built-ins for signals and background processes.
 import { receiveSignal } from "../receive-signal.ts";
 import { get, keys, remove, set } from "../../../kernel/sorted-map.ts";
-import { codeOfSignal, SIGNAL_NUMBERS, signalNamed, signalProblem } from "../../signals.ts";
+import { SIGNAL_NUMBERS, signalNamed, signalProblem } from "../../signals.ts";
 import { joinLines, quotedWords, type HostSteps } from "../../tool.ts";
 import type { BuiltIn, BuiltInCall, BuiltInOutcome } from "../host.ts";
 import { isExited, type Process, type Shell } from "../state.ts";
