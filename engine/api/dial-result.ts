@@ -1,11 +1,14 @@
 // What a client of the API server finds when it connects to an address.
 import { lookupProblem } from "./dial-problem.ts";
+import type { HostNames } from "./x509/host-names.ts";
 
 /** How long such a connection may take. A real client waits longer before it reports the same error. */
 export const DIAL_MILLIS = 1000;
 
-/** `problem` is the error of Go's net package. */
-export type DialResult = { readonly apiServerIp: string } | { readonly problem: string };
+/** `certified` has the names in the server's certificate, if they were read. `problem` is the error of Go's net package. */
+export type DialResult =
+  | { readonly apiServerIp: string; readonly certified?: HostNames }
+  | { readonly problem: string };
 
 export interface Dialed {
   readonly host: string;

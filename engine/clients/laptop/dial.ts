@@ -35,7 +35,12 @@ function* send(request: ServerRequest, results: Map<string, DialResult | undefin
   // The certificate must name the host in the URL.
   const isTls = to.startsWith("https:");
   const advertised = `${isTls ? "https" : "http"}://${result.apiServerIp}:6443`;
-  return yield { ...(isTls && { serverName: target.host }), ...request, to: advertised };
+  return yield {
+    ...(isTls && { serverName: target.host }),
+    ...request,
+    to: advertised,
+    ...(result.certified && { certified: result.certified }),
+  };
 }
 
 /** Undefined for the laptop's own ports, which are all known. */

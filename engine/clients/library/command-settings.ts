@@ -77,11 +77,12 @@ export function knownServersOf(settings: CommandSettings): KnownServers {
 
 /** Why a client rejects the API server's certificate, if it does. `serverName` is the client's `tls-server-name`. */
 export function certificateRejection(
-  { serverCertificateError, certified, isOnlyNameWrong }: CommandSettings,
+  { serverCertificateError, certified: known, isOnlyNameWrong }: CommandSettings,
   {
     to = "",
+    certified = known,
     serverName = to.includes(`//${ENDPOINT_NAME}:`) ? ENDPOINT_NAME : undefined,
-  }: { readonly to?: string; readonly serverName?: string },
+  }: { readonly to?: string; readonly serverName?: string; readonly certified?: HostNames },
 ): string | undefined {
   if (serverName === undefined) return serverCertificateError;
   const defaultNames = {

@@ -1,3 +1,4 @@
+import type { HostNames } from "../../api/x509/host-names.ts";
 import type { NotSimulated } from "../../foundations/kernel/not-simulated.ts";
 import type { SessionState } from "../../foundations/formats/client-session.ts";
 import type { ApiRequest, ApiResponse, WatchEvent } from "../../api/wire.ts";
@@ -76,6 +77,8 @@ type Ask =
       readonly client?: ClientCertificate;
       readonly trustsAll?: true;
       readonly serverName?: string;
+      /** The names in the certificate that the client has seen, if it has dialed. */
+      readonly certified?: HostNames;
       readonly access?: ServerAccess;
     }
   /** Reads what stands at a URL of the Internet; answered by `response`, whose header `status` has the whole status line, or `unreachable`. */
@@ -91,6 +94,8 @@ type Ask =
       readonly client?: ClientCertificate;
       readonly trustsAll?: true;
       readonly serverName?: string;
+      /** The names in the certificate that the client has seen, if it has dialed. */
+      readonly certified?: HostNames;
       readonly access?: ServerAccess;
     }
   /**
