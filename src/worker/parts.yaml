@@ -18,11 +18,12 @@ verbs:
     - engine/clients/kubectl/verbs/rare-verbs.ts
     - engine/clients/kubectl/verbs/raw.ts
     - engine/clients/kubectl/verbs/server-side-migration.ts
+    - engine/control-plane/apiserver/admission/pod-resize-validator/check-node.ts
     - engine/control-plane/apiserver/openapi/openapi.ts
     - engine/control-plane/apiserver/subresources/eviction.ts
     - engine/node/kubelet/server/port-forward.ts
   preloadFor: >-
-    auth cordon uncordon drain taint top debug port-forward set-context use-context clusterip explain edit cp --raw --server-side
+    auth cordon uncordon drain taint top debug port-forward set-context use-context clusterip explain edit cp --raw --server-side --subresource InPlaceOrRecreate
 go-template:
   modules: [engine/clients/kubectl/printers/go-template.ts]
   preloadFor: go-template helm docker podman
@@ -75,9 +76,10 @@ controllers:
     - engine/control-plane/controllers/hpa/metrics.ts
     - engine/control-plane/controllers/job/manage.ts
     - engine/control-plane/controllers/job/track.ts
+    - engine/control-plane/controllers/library/rest-mapper.ts
     - engine/control-plane/controllers/stateful-set/claims.ts
     - engine/node/kubelet/eviction/manager.ts
-  preloadFor: Job CronJob StatefulSet HorizontalPodAutoscaler autoscale
+  preloadFor: Job CronJob StatefulSet HorizontalPodAutoscaler autoscale keda
 cel:
   modules: [engine/control-plane/apiserver/cel/cel.ts]
   preloadFor: cel ingress-controller
@@ -112,11 +114,13 @@ shell:
   modules:
     - engine/clients/laptop/missing-programs.ts
     - engine/foundations/posix/arithmetic.ts
+    - engine/foundations/posix/shell/receive-signal.ts
     - engine/foundations/posix/text/checksum.ts
     - engine/foundations/posix/text/dump.ts
     - engine/foundations/posix/usage/usage.ts
     - engine/foundations/posix/web/curl.ts
     - engine/node/applications/nginx/workers.ts
+    - engine/node/container-runtime/attached-lines.ts
     - engine/node/os/applets/bind-nslookup.ts
     - engine/node/os/applets/name-applets.ts
     - engine/node/os/applets/netcat.ts
@@ -151,6 +155,7 @@ kubeadm:
   preloadFor: kubeadm openssl crictl systemctl etcdctl host-local cluster-autoscaler
 node:
   modules:
+    - engine/clients/laptop/dial.ts
     - engine/clients/laptop/remote-client.ts
     - engine/node/os/system/client-reports.ts
     - engine/node/os/system/lines.ts
@@ -164,8 +169,9 @@ node-ports:
     - engine/node/os/connections/bound-addresses.ts
     - engine/node/os/connections/kubelet-access.ts
     - engine/node/os/connections/node-ports.ts
+    - engine/node/os/processes/secure-port.ts
     - engine/node/os/system/sockets.ts
-  preloadFor: ssh hostNetwork configz
+  preloadFor: ssh hostNetwork configz kubeadm
 confinement:
   modules:
     - engine/node/container-runtime/seccomp-profile.ts

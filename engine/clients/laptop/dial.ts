@@ -1,36 +1,22 @@
-// Lets a client of the API server reach it at any address that the network leads there: a virtual IP, a Service, loopback.
+// Finds out what listens at a URL that is not a known one, and sends a request there if that is an API server.
 import { DIAL_MILLIS, type Dialed, dialedBy, type DialResult, dialResultOf } from "../../api/dial-result.ts";
-import type { Command, CommandAnswer, CommandAsk } from "../library/command.ts";
+import type { CommandAnswer, CommandAsk } from "../library/command.ts";
 import { connectFromLaptop } from "./curl.ts";
 import type { Steps } from "./io.ts";
 import { askMachine } from "./machine-request.ts";
-import type { Tool } from "./tool.ts";
 
 type ServerRequest = Extract<CommandAsk, { readonly kind: "request" | "open" }>;
 
-/** Each URL is dialed once, when a request finds that it is not a known one. */
-export function withDialing(tool: Tool): Tool {
-  return function* run(invocation, tools): Command {
-    const results = new Map<string, DialResult | undefined>();
-    const script = tool(invocation, tools);
-    let step = script.next();
-    while (step.done !== true) {
-      const request = step.value;
-      const isForServer = request.kind === "request" || request.kind === "open";
-      step = script.next(isForServer ? yield* send(request, results) : yield request);
-    }
-    return step.value;
-  };
-}
+export type DialResults = Map<string, DialResult | undefined>;
 
-function* send(request: ServerRequest, results: Map<string, DialResult | undefined>): Steps<CommandAnswer> {
-  const answer = yield request;
+/** Returns undefined if the network has nothing to say about the URL. */
+export function* sendAfterDialing(request: ServerRequest, results: DialResults): Steps<CommandAnswer | undefined> {
   const { to = "" } = request;
-  const target = answer.kind === "unreachable" && answer.isUntried === true ? dialedBy(to) : undefined;
-  if (target === undefined) return answer;
+  const target = dialedBy(to);
+  if (target === undefined) return undefined;
   if (!results.has(to)) results.set(to, yield* dial(target));
   const result = results.get(to);
-  if (result === undefined) return answer;
+  if (result === undefined) return undefined;
   if ("problem" in result) return { kind: "unreachable", message: result.problem };
   // The certificate must name the host in the URL.
   const isTls = to.startsWith("https:");

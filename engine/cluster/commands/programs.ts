@@ -39,7 +39,7 @@ import { promtool } from "../monitoring/promtool.ts";
 import { prometheusServer } from "../monitoring/server.ts";
 import { shopCustomers } from "../tea-shop/customers.ts";
 import { shopLedger } from "../tea-shop/ledger.ts";
-import { withDialing } from "../../clients/laptop/dial.ts";
+import { withDialing } from "../../clients/laptop/with-dialing.ts";
 import { withHostsFile } from "../../clients/laptop/hosts-file.ts";
 
 export const KUBECTL_AGENT = "kubectl/v1.36.2 (linux/amd64) kubernetes/1c33ad4";

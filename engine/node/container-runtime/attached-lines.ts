@@ -2,15 +2,15 @@
 // text and output belong in the container's log.
 import { splitSessionTrailer } from "../../foundations/formats/client-session.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
-import { type AttachedLine, splitStateReport } from "../../foundations/formats/session-state.ts";
+import { splitStateReport } from "../../foundations/formats/session-state.ts";
 import { linesOf } from "../../foundations/posix/tool.ts";
 import { type Container, withLog } from "../state.ts";
 import type { LogLine } from "./cri.ts";
 import { textOf } from "./log-text.ts";
 
 /** The terminal echoes what is typed. */
-export function withEcho(container: Container, line: AttachedLine | undefined, now: Millis): Container {
-  return line?.typed === undefined ? container : withTerminalOutput(container, `${line.typed}\n`, now);
+export function withEcho(container: Container, typed: string, now: Millis): Container {
+  return withTerminalOutput(container, `${typed}\n`, now);
 }
 
 /** Logs the line's new output. The report at its end becomes the next prompt. */

@@ -361,7 +361,8 @@ function exec(
     ...gapOf(result.context),
   };
   const { sent } = result.context;
-  const echoed = withEcho(result.container, attached, moment.now);
+  const echoed =
+    attached?.typed === undefined ? result.container : withEcho(result.container, attached.typed, moment.now);
   const changed = adoptOrphansAndOutput(echoed, entry, result.task, result.context);
   if (result.task.kind === "exited") {
     const after = deliverSignals(result.state, changed, sent, moment);

@@ -12,14 +12,8 @@ import { requestApiServer } from "./api-server.ts";
 import { type ConnectResult, ON_NODE, type OpenConnection, type ConnectOptions } from "./connection.ts";
 import { payloadsOf } from "./payloads.ts";
 import { transferData, open, waitForTimeout } from "./sockets.ts";
-import {
-  acceptsDefaultCertificate,
-  HANDSHAKE_PORTS,
-  keyMismatch,
-  requestAfterHandshake,
-  SELF_SIGNED_PORTS,
-} from "./served-tls.ts";
-import { API_PORT, ETCD_PORTS } from "./well-known.ts";
+import { acceptsDefaultCertificate, keyMismatch, requestAfterHandshake } from "./served-tls.ts";
+import { API_PORT, ETCD_PORTS, HANDSHAKE_PORTS, SELF_SIGNED_PORTS } from "./well-known.ts";
 import type { NetworkAccess } from "./network-state.ts";
 import { withHealthCheckHead } from "./web-responses.ts";
 

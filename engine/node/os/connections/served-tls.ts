@@ -18,13 +18,7 @@ import type { RuntimeState } from "../../state.ts";
 import { fileAt } from "../files/file-system.ts";
 import { nodeDisk } from "../files/node-disk.ts";
 import { apiServerDaemon } from "../system/running-daemons.ts";
-import { API_PORT, CONTROLLER_MANAGER_PORT, ETCD_PORTS, KUBELET_PORT, SCHEDULER_PORT } from "./well-known.ts";
-
-/** These components sign a certificate for localhost when they start. */
-export const SELF_SIGNED_PORTS: readonly number[] = [CONTROLLER_MANAGER_PORT, SCHEDULER_PORT];
-
-/** The components whose TLS is modeled in a handshake of its own. */
-export const HANDSHAKE_PORTS: readonly number[] = [API_PORT, ETCD_PORTS.client, KUBELET_PORT, ...SELF_SIGNED_PORTS];
+import { API_PORT, ETCD_PORTS, SELF_SIGNED_PORTS } from "./well-known.ts";
 
 type HttpExchange = Extract<Exchange, { readonly kind: "http" }>;
 

@@ -19,3 +19,9 @@ export const CLUSTER_DNS = "10.96.0.10";
 
 /** The machine that hosts the nodes, and their gateway. Source: test/parity/data/kubectl/002, the first address of the node network. */
 export const HOST_MACHINE = "192.168.64.1";
+
+/** These components sign a certificate for localhost when they start. */
+export const SELF_SIGNED_PORTS: readonly number[] = [CONTROLLER_MANAGER_PORT, SCHEDULER_PORT];
+
+/** The components whose TLS is modeled in a handshake of its own. */
+export const HANDSHAKE_PORTS: readonly number[] = [API_PORT, ETCD_PORTS.client, KUBELET_PORT, ...SELF_SIGNED_PORTS];
