@@ -49,7 +49,7 @@ export interface RuntimeState {
   /** The pod range has been gone through once. */
   readonly hasWrapped: boolean;
   /** The bridge plugin has created the default bridge, which stays until the node reboots. */
-  readonly hasBridge?: true;
+  readonly hasBridge?: boolean;
   readonly watches: SortedMap<number, ProbeWatch>;
   /** Subscriptions to a Pod's response to a request, keyed by `address id`. */
   readonly observers: SortedMap<string, Observer>;

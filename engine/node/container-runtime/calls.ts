@@ -235,7 +235,7 @@ function runSandbox(start: RuntimeState, id: number, config: SandboxConfig, mome
     hostVolumes: cniResult?.hostVolumes ?? state.hostVolumes,
     nextHost: address.nextHost,
     hasWrapped: address.hasWrapped,
-    ...(!config.isHostNetwork && sandbox.conflist === undefined && { hasBridge: true as const }),
+    ...(!config.isHostNetwork && { hasBridge: sandbox.conflist === undefined }),
     sandboxes: set(state.sandboxes, sandboxId, sandbox),
   };
   const message = { kind: "cri-reply", id, reply: { kind: "sandbox", sandbox: view } };

@@ -173,7 +173,8 @@ function spaceOfNode(
     isUp: true,
     addresses: [{ ip: bridge, prefixLength }],
   };
-  const hasBridge = pods.length > 0 || state.hasBridge === true;
+  // Not modeled: an empty default bridge that outlasts its CNI configuration.
+  const hasBridge = pods.length > 0 || (state.hasBridge === true && networkOf(state)?.isPlain === true);
   const local: readonly RouteEntry[] = [{ to: node.podCidr, device: "cni0", source: bridge, by: "kernel" }];
   const rules = { ...proxy.chains, ...(state.settings.daemons === undefined ? TO_NAME_SERVER : {}) };
   // A custom CNI configuration decides for itself whether to masquerade.
