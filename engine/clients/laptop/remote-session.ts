@@ -5,7 +5,7 @@ import { opensStream } from "./programs.ts";
 import type { Steps } from "./io.ts";
 import { ADOPT, type LineOutput } from "../../foundations/posix/remote.ts";
 import type { Command, CommandAnswer, CommandAsk, Inside, ShellMemory } from "../library/command.ts";
-import { splitSessionTrailer } from "../../foundations/formats/client-session.ts";
+import { type OpenSession, splitSessionTrailer } from "../../foundations/formats/client-session.ts";
 import { afterTurn, clientCommand, turnArgument } from "./session-client.ts";
 import { nestedShell, outermost, scriptFor } from "./nested-shell.ts";
 import {
@@ -98,33 +98,54 @@ export function* runSessionLine(
   const leaveShell = (code: number): Command =>
     inside.outer === undefined ? returnToLaptop(code) : saveSession(inside.outer, code);
   const client = clientCommand(line, inside);
-  const exitMatch = client === undefined ? EXIT_COMMAND.exec(line) : null;
-  const code = Number(exitMatch?.[1] ?? memory.status);
-  if (exitMatch !== null && !watchesEveryLine(inside)) return yield* leaveShell(code);
-  const command = exitMatch === null ? line : `exit ${code}`;
+  const code = client === undefined ? exitCodeIn(line, memory.status) : undefined;
+  if (code !== undefined && !watchesEveryLine(inside)) return yield* leaveShell(code);
+  const command = code === undefined ? line : `exit ${code}`;
   const nested = nestedShell(line, inside);
-  const script =
-    client === undefined
-      ? withStateReport(nested === undefined ? command : ":", inside)
-      : `${client} ${quotedWords([turnArgument(line, inside)])}`;
   const observed = newObservations(client === undefined ? undefined : "");
-  // A password is not echoed.
-  const typed = inside.client?.state.awaits === undefined ? line : "";
-  const remoteLine = remoteCommandLine(script, nested ?? withHistory(inside, history), {
-    status: memory.status,
-    typed,
-  });
+  const remoteLine = remoteCommandLine(
+    scriptOf(nested === undefined ? command : ":", inside, client),
+    nested ?? withHistory(inside, history),
+    { status: memory.status, typed: echoOf(line, inside) },
+  );
   const status = yield* relayCommand(run(remoteLine), observed, inside);
   if (yield* hasEnded({ line, inside, status }, observed, run)) return yield* returnToLaptop(KILLED);
-  const hasExited = client === undefined && observed.report === undefined && mayExit(command);
-  if (hasExited && !observed.isDisconnected) return yield* leaveShell(status);
-  const { text, session } = splitSessionTrailer(observed.capturedOutput ?? "");
-  if (text !== "") yield { kind: "print", to: "stdout", text };
+  if (hasExited(command, observed)) return yield* leaveShell(status);
+  const session = yield* printClientOutput(observed);
   const next =
     client === undefined ? afterLine({ line, inside, status }, observed, nested) : afterTurn(inside, client, session);
   return yield* next === undefined
     ? returnToLaptop(status)
     : saveSession(observed.isDisconnected ? undefined : next, status);
+}
+
+/** Undefined unless the line is only `exit`. */
+function exitCodeIn(line: string, status: number): number | undefined {
+  const match = EXIT_COMMAND.exec(line);
+  return match === null ? undefined : Number(match[1] ?? status);
+}
+
+function scriptOf(line: string, inside: Inside, client: string | undefined): string {
+  return client === undefined
+    ? withStateReport(line, inside)
+    : `${client} ${quotedWords([turnArgument(line, inside)])}`;
+}
+
+/** A password is not echoed. */
+function echoOf(line: string, { client }: Inside): string {
+  return client?.state.awaits === undefined ? line : "";
+}
+
+/** A shell that has not reached the report after its line has exited. A client's line has no report. */
+function hasExited(line: string, { report, capturedOutput, isDisconnected }: LineObservations): boolean {
+  return report === undefined && capturedOutput === undefined && !isDisconnected && mayExit(line);
+}
+
+/** Returns the client's session, if it goes on. */
+function* printClientOutput({ capturedOutput = "" }: LineObservations): Steps<OpenSession | undefined> {
+  const { text, session } = splitSessionTrailer(capturedOutput);
+  if (text !== "") yield { kind: "print", to: "stdout", text };
+  return session;
 }
 
 /** An attached container ends with its session. Its exit code is not sent to an attached client. */

@@ -9,7 +9,7 @@ import {
   type ToRuntime,
   holdsNetwork,
 } from "./cri.ts";
-import { attachedLineOf } from "../../foundations/formats/session-state.ts";
+import { type AttachedLine, attachedLineOf } from "../../foundations/formats/session-state.ts";
 import { withEcho } from "./attached-lines.ts";
 import { describedImage, imageOn, needsDescription, withImage, withoutImages } from "./image-store.ts";
 import { pull } from "./pull.ts";
@@ -319,25 +319,36 @@ function detachSandbox(state: RuntimeState, id: number, sandbox: Sandbox, moment
   };
 }
 
-function exec(
-  state: RuntimeState,
-  id: number,
-  container: Container,
-  run: { readonly call: Extract<CriCall, { readonly call: "ExecSync" | "Exec" }>; readonly moment: Moment },
-): Outcome<RuntimeState> {
+interface ExecCall {
+  readonly call: Extract<CriCall, { readonly call: "ExecSync" | "Exec" }>;
+  readonly moment: Moment;
+}
+
+function exec(state: RuntimeState, id: number, container: Container, run: ExecCall): Outcome<RuntimeState> {
   const { call, moment } = run;
-  const { command } = call;
-  const typing = call.call === "ExecSync" ? {} : ({ typing: call.hasTerminal ? "terminal" : "pipe" } as const);
-  const streaming = call.call === "ExecSync" && call.streamsOutput === true ? ({ streamsOutput: true } as const) : {};
-  const { timeoutMillis, stdin = "", isHook } = call.call === "ExecSync" ? call : {};
   if (container.main === undefined) {
     const message =
       "rpc error: code = Unknown desc = failed to exec in container: container is in CONTAINER_EXITED state";
     return { state, effects: [reply(moment.from, id, { kind: "error", reason: "Exited", message })] };
   }
-  const attached = attachedLineOf(command.at(-1) ?? "");
+  const attached = attachedLineOf(call.command.at(-1) ?? "");
   if (attached?.exitCode !== undefined)
     return endAttachedSession(state, container, { id, code: attached.exitCode }, moment);
+  const echoed = attached?.typed === undefined ? container : withEcho(container, attached.typed, moment.now);
+  return startCommand(state, id, echoed, { ...run, attached });
+}
+
+function startCommand(
+  state: RuntimeState,
+  id: number,
+  container: Container,
+  run: ExecCall & { readonly attached: AttachedLine | undefined },
+): Outcome<RuntimeState> {
+  const { call, moment, attached } = run;
+  const { command } = call;
+  const typing = call.call === "ExecSync" ? {} : ({ typing: call.hasTerminal ? "terminal" : "pipe" } as const);
+  const streaming = call.call === "ExecSync" && call.streamsOutput === true ? ({ streamsOutput: true } as const) : {};
+  const { timeoutMillis, stdin = "", isHook } = call.call === "ExecSync" ? call : {};
   let problem = "";
   const runIn = isHook === true ? inContainer : visitContainer;
   const result = runIn(state, container, moment.now, (context) => {
@@ -361,9 +372,7 @@ function exec(
     ...gapOf(result.context),
   };
   const { sent } = result.context;
-  const echoed =
-    attached?.typed === undefined ? result.container : withEcho(result.container, attached.typed, moment.now);
-  const changed = adoptOrphansAndOutput(echoed, entry, result.task, result.context);
+  const changed = adoptOrphansAndOutput(result.container, entry, result.task, result.context);
   if (result.task.kind === "exited") {
     const after = deliverSignals(result.state, changed, sent, moment);
     const wakes = changed.commands === container.commands || sent.length > 0 ? [] : wakeFor(changed, moment.now);

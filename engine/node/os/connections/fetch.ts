@@ -112,7 +112,7 @@ function respond(state: RuntimeState, connection: OpenConnection, request: Reque
   const isPlain =
     exchange.tls === undefined &&
     port !== ETCD_PORTS.client &&
-    !(SELF_SIGNED_PORTS.includes(port) && (exchange.isWary === true || exchange.trusts !== undefined)) &&
+    !verifiesSelfSigned(exchange) &&
     (!isApiServer ||
       exchange.trusts === undefined ||
       acceptsDefaultCertificate(state, exchange, { name: hostOf(host), ip }));
@@ -122,6 +122,10 @@ function respond(state: RuntimeState, connection: OpenConnection, request: Reque
       ? requestFromHost(state, host, { kind: "connect", ip, client, exchange: next, isOpen: true }, request)
       : send(next);
   return requestAfterHandshake(exchange, shakeHands, send);
+}
+
+function verifiesSelfSigned({ port, isWary, trusts }: Extract<Exchange, { readonly kind: "http" }>): boolean {
+  return SELF_SIGNED_PORTS.includes(port) && (isWary === true || trusts !== undefined);
 }
 
 function deliver(

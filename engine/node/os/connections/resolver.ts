@@ -5,11 +5,13 @@ import { type NameAnswer, type NameRecord, outsideGapOf } from "../../../network
 import { parseIpv4, reverseName } from "../../../network/stack/address.ts";
 import { fileAt } from "../files/file-system.ts";
 import type { TaskContext } from "../processes/task.ts";
-import type { DnsQueryResult } from "../processes/container-network.ts";
+import type { ContainerNetwork, DnsQueryResult } from "../processes/container-network.ts";
 import { addressInHosts, HOSTS_PATH, nameInHosts } from "../../../foundations/formats/hosts.ts";
 
 /** What a program needs to resolve names and to connect. */
-export type ClientSite = Pick<TaskContext, "disk" | "hostname" | "inside">;
+export interface ClientSite extends Pick<TaskContext, "disk" | "hostname"> {
+  readonly inside?: Pick<ContainerNetwork, "ip" | "fetch" | "query"> | undefined;
+}
 
 /** The parsed /etc/resolv.conf. */
 export interface ResolvConf {

@@ -144,6 +144,11 @@ function spaceOfPod(state: RuntimeState, pod: Sandbox): NetNamespace {
   };
 }
 
+/** Not modeled: an empty default bridge that outlasts its CNI configuration. */
+function keepsBridge(state: RuntimeState): boolean {
+  return state.hasBridge === true && networkOf(state)?.isPlain === true;
+}
+
 /** `pods` are the Pods on the default bridge; `all` includes those with another CNI configuration. */
 function spaceOfNode(
   state: RuntimeState,
@@ -173,8 +178,7 @@ function spaceOfNode(
     isUp: true,
     addresses: [{ ip: bridge, prefixLength }],
   };
-  // Not modeled: an empty default bridge that outlasts its CNI configuration.
-  const hasBridge = pods.length > 0 || (state.hasBridge === true && networkOf(state)?.isPlain === true);
+  const hasBridge = pods.length > 0 || keepsBridge(state);
   const local: readonly RouteEntry[] = [{ to: node.podCidr, device: "cni0", source: bridge, by: "kernel" }];
   const rules = { ...proxy.chains, ...(state.settings.daemons === undefined ? TO_NAME_SERVER : {}) };
   // A custom CNI configuration decides for itself whether to masquerade.

@@ -9,8 +9,8 @@ import { hasKubeadmFiles } from "../files/host-paths.ts";
 import { MANIFESTS } from "../files/manifest-directory.ts";
 import { nodeDisk } from "../files/node-disk.ts";
 import { pki } from "../../component-startup/index.ts";
-import { hostNetworkOf } from "../connections/container-network.ts";
-import { networkAccess } from "../connections/network-access.ts";
+import type { Answer } from "../../../network/stack/exchange.ts";
+import type { ComponentSite } from "../../component-startup/server-address.ts";
 import { awaitReply } from "../../queries.ts";
 import type { RuntimeState } from "../../state.ts";
 import {
@@ -45,18 +45,11 @@ function diskIn(state: RuntimeState): Disk {
 }
 
 function launchOf(state: RuntimeState, now: Millis): KubeletLaunch {
-  const { network, node } = state.settings;
+  const { node } = state.settings;
   const disk = diskIn(state);
   const expired = hasKubeadmFiles(state) ? certificateExpiryFailure(state, now) : undefined;
   if (expired !== undefined) return { failure: expired };
-  const site = hasKubeadmFiles(state)
-    ? {
-        disk,
-        hostname: node.name,
-        apiServerIp: network?.apiServer ?? node.ip,
-        inside: hostNetworkOf(state, { now, networks: networkAccess(state, now), visits: [] }),
-      }
-    : undefined;
+  const site = hasKubeadmFiles(state) ? siteOf(state, disk) : undefined;
   // Without kubeadm's files and without edits, the page need not fetch the code that reads them.
   const hasSwap = Object.keys(systemOf(state).swaps).length > 0;
   const isDefaultSetup = !hasSwap && site === undefined && isUnedited(state, disk);
@@ -67,6 +60,18 @@ function launchOf(state: RuntimeState, now: Millis): KubeletLaunch {
   return cgroupVersionOf(state) === 2 || launch.allowsCgroupV1 === true
     ? launch
     : { failure: commandFailed(CGROUP_V1_ERROR), ...launch };
+}
+
+/** The kubelet's connections are steps of their own, so this code need not import the network's. */
+function siteOf(state: RuntimeState, disk: Disk): ComponentSite {
+  const { name, ip: client } = state.settings.node;
+  const fetch: NonNullable<ComponentSite["inside"]>["fetch"] = (ip, exchange, timeLimitMillis = 0) => {
+    const message = { kind: "connect", ip, exchange, client, isFromHere: true };
+    const reply = awaitReply(state, { kind: "send", to: `${name}/containerd`, message, timeLimitMillis }).message;
+    return (reply as { readonly answer?: Answer }).answer ?? { kind: "dropped" };
+  };
+  const apiServerIp = state.settings.network?.apiServer ?? client;
+  return { disk, hostname: name, apiServerIp, inside: { ip: client, fetch } };
 }
 
 function runtimeFailure({ containerd }: RuntimeState): KubeletLaunch {
