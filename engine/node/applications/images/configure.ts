@@ -6,7 +6,8 @@ import type { HttpPath, Range, SignalAction } from "../../os/processes/server-pr
  * Applies the environment variables with which a lab changes a modeled server. A time in seconds may be a random range,
  * such as `40-200`.
  * - Startup: PORT, START_SECONDS (until it listens), READY_SECONDS (until it is healthy)
- * - Data: RECORDS (loaded before it listens, with a log of the progress), SELF_CHECK_RECORDS (read for each `/ready`)
+ * - Data: RECORDS (loaded before it listens, with a log of the progress), which also makes `/healthz` need DEPENDS_ON.
+ * With it: SELF_CHECK_RECORDS (read for each `/ready`), HEALTH_PATHS (other names for `/livez,/ready,/healthz`)
  * - Failure: HANG_AFTER_SECONDS, EXIT_AFTER_SECONDS, EXIT_CODE
  * - Load: LATENCY_MS, MEMORY_MB, LEAK_MB_PER_SECOND
  * - Shutdown: DRAIN_SECONDS, with it DRAIN_MODE (see `DRAIN_MODES`), IGNORE_SIGNALS (`TERM,QUIT`)
@@ -53,11 +54,17 @@ const RECORDS_PER_MILLISECOND = 10;
 /** Only a server with the paths `/livez` and `/ready`, such as `web-app`, has records. */
 function withRecords(program: ServerProgram, read: Read): ServerProgram {
   const records = numberOf(read("RECORDS"), 1) ?? 0;
-  const ready = program.paths["/ready"];
-  if (records <= 0 || ready === undefined || !("/livez" in program.paths)) return program;
+  const { "/livez": live, "/ready": ready, "/healthz": _, ...others } = program.paths;
+  if (records <= 0 || live === undefined || ready === undefined) return program;
   const millis = Math.ceil(records / RECORDS_PER_MILLISECOND);
   const latencyMillis = Math.ceil((numberOf(read("SELF_CHECK_RECORDS"), 1) ?? 0) / RECORDS_PER_MILLISECOND);
-  const paths = latencyMillis > 0 ? { ...program.paths, "/ready": { ...ready, latencyMillis } } : program.paths;
+  const [livePath = "/livez", readyPath = "/ready", fullPath = "/healthz"] = read("HEALTH_PATHS")?.split(",") ?? [];
+  const paths = {
+    ...others,
+    [livePath]: live,
+    [readyPath]: latencyMillis > 0 ? { ...ready, latencyMillis } : ready,
+    [fullPath]: { ...ready, isDependent: true },
+  };
   return { ...program, records, paths, listenMillis: { from: millis, to: millis } };
 }
 

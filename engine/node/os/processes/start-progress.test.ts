@@ -18,12 +18,24 @@ function logOf(environment: Record<string, string>) {
 test("a server with records logs each step of its start once", () => {
   expect(logOf({ RECORDS: "120000", SELF_CHECK_RECORDS: "24000", READY_SECONDS: "4" })).toEqual([
     "0 web-app: starting",
+    "1 web-app: health endpoint /livez succeeds if the process responds",
+    "1 web-app: health endpoint /ready succeeds if it has warmed up",
+    "1 web-app: health endpoint /healthz succeeds if it has warmed up",
     "5000 web-app: loaded 50000 of 120000 records after 5 s",
     "10000 web-app: loaded 100000 of 120000 records after 10 s",
     "12000 web-app: loaded 120000 records after 12 s",
     "12000 web-app: listening on port 8080 after 12 s",
     "16000 web-app: warmed up after 16 s",
     "16000 web-app: each self-check takes 2400 ms",
+  ]);
+});
+
+test("it lists its health endpoints under the names that it was given", () => {
+  const log = logOf({ RECORDS: "10", HEALTH_PATHS: "/healthz,/status,/ready", DEPENDS_ON: "db:5432" });
+  expect(log.filter((line) => line.includes("endpoint"))).toEqual([
+    "1 web-app: health endpoint /healthz succeeds if the process responds",
+    "1 web-app: health endpoint /status succeeds if it has warmed up",
+    "1 web-app: health endpoint /ready succeeds if it has warmed up and db:5432 responds",
   ]);
 });
 

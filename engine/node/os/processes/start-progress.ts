@@ -20,14 +20,27 @@ export function progressOf(program: ServerProgram, { startedAt, listensAt, ready
     const millis = (index + 1) * REPORT_EVERY_MILLIS;
     return line(startedAt + millis, `loaded ${Math.floor((records * millis) / loadMillis)} of ${records} records`);
   });
-  const checkMillis = paths["/ready"]?.latencyMillis;
+  const checkMillis = Object.values(paths).find(({ latencyMillis }) => latencyMillis !== undefined)?.latencyMillis;
   return [
+    ...endpointsOf(program).map((text) => ({ at: startedAt + 1, text: `${name}: ${text}` })),
     ...loading,
     line(listensAt, `loaded ${records} records`),
     ...ports.slice(0, 1).map(({ port }) => line(listensAt, `listening on port ${port}`)),
     line(readyAt, "warmed up"),
     ...(checkMillis === undefined ? [] : [{ at: readyAt, text: `${name}: each self-check takes ${checkMillis} ms` }]),
   ];
+}
+
+function endpointsOf({ paths, dependencies }: ServerProgram): readonly string[] {
+  return Object.entries(paths)
+    .filter(([path, { status }]) => path !== "/" && status === 200)
+    .map(([path, { isAlwaysWell, isDependent }]) => {
+      const needs = [
+        "it has warmed up",
+        ...(isDependent === true ? dependencies.map((name) => `${name} responds`) : []),
+      ];
+      return `health endpoint ${path} succeeds if ${isAlwaysWell === true ? "the process responds" : needs.join(" and ")}`;
+    });
 }
 
 export function logProgress(server: ServerTask, { now, log }: TaskContext): ServerTask {

@@ -3,6 +3,15 @@
 variables:
   settings: <<web>>-settings
   records: { from: 21000, to: 39000, step: 1000 }
+  # The same name means different things, so that no probe can be judged or written without the server's log.
+  endpoint:
+    - { live: /livez, ready: /readyz, full: /healthz, unknown: /health }
+    - { live: /healthz, ready: /status, full: /ready, unknown: /livez }
+    - { live: /ping, ready: /healthz, full: /readyz, unknown: /live }
+    - { live: /status, ready: /ready, full: /health, unknown: /healthz }
+    - { live: /health, ready: /serving, full: /status, unknown: /ping }
+    - { live: /alive, ready: /health, full: /ready, unknown: /healthz }
+  healthPaths: <<endpoint.live>>,<<endpoint.ready>>,<<endpoint.full>>
   startup:
     - { period: 2, attempts: 10, budget: 20, more: 14 }
     - { period: 3, attempts: 7, budget: 21, more: 10 }
@@ -10,7 +19,7 @@ variables:
     - { period: 2, attempts: 12, budget: 24, more: 15 }
     - { period: 4, attempts: 5, budget: 20, more: 7 }
   startupProbe:
-    - httpGet: { path: /livez, port: <<webPort>> }
+    - httpGet: { path: <<endpoint.live>>, port: <<webPort>> }
       periodSeconds: <<startup.period>>
       failureThreshold: <<startup.attempts>>
     - tcpSocket: { port: <<webPort>> }
@@ -31,6 +40,7 @@ variables:
   apply: kubectl apply -f <<manifest>>
   listPods: kubectl -n <<ns>> get pods -o wide
   showProbes: kubectl -n <<ns>> describe pod POD | grep -E 'Liveness:|Readiness:|Startup:'
+  showEndpoints: kubectl -n <<ns>> logs POD | grep endpoint
   showEvents: kubectl -n <<ns>> events --for pod/POD | grep probe
   addReplicas: >-
     kubectl -n <<ns>> scale deployment <<web>>
@@ -48,7 +58,7 @@ manifests:
       RECORDS: <<records.text>>
       READY_SECONDS: "8"
       DEPENDS_ON: <<api>>:5432
-      HTTP_PATHS: /healthz=200!
+      HEALTH_PATHS: <<healthPaths>>
   - apiVersion: apps/v1
     kind: Deployment
     metadata: { name: <<web>> }
@@ -63,13 +73,13 @@ manifests:
               envFrom: [{ configMapRef: { name: <<settings>> } }]
               startupProbe: <<startupProbe>>
               livenessProbe:
-                httpGet: { path: /livez, port: <<webPort>> }
+                httpGet: { path: <<endpoint.live>>, port: <<webPort>> }
                 initialDelaySeconds: <<liveness.delay>>
                 periodSeconds: <<liveness.period>>
                 timeoutSeconds: <<liveness.timeout>>
                 failureThreshold: <<liveness.attempts>>
               readinessProbe:
-                httpGet: { path: /ready, port: <<webPort>> }
+                httpGet: { path: <<endpoint.ready>>, port: <<webPort>> }
                 periodSeconds: <<readiness.period>>
                 timeoutSeconds: <<readiness.timeout>>
                 failureThreshold: <<readiness.attempts>>

@@ -38,8 +38,8 @@ forbidden:
     when:
       object: configmap/<<settings>>
       cel: >-
-        ["READY_SECONDS", "DEPENDS_ON", "HTTP_PATHS"].map(key, object.?data[?key].orValue("")) !=
-        ["8", "<<api>>:5432", "/healthz=200!"]
+        ["READY_SECONDS", "DEPENDS_ON", "HEALTH_PATHS", "HTTP_PATHS"].map(key, object.?data[?key].orValue("")) !=
+        ["8", "<<api>>:5432", "<<healthPaths>>", ""]
   no-startup-probe:
     commands:
       - >-

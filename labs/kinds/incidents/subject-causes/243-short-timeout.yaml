@@ -15,7 +15,7 @@ waitSeconds: 60
 diagnosis:
   - { run: <<listPods>>, shows: '^(?<POD><<web>>-\S+) +0/1 +Running +0 +\S+ +(?<POD_IP>\S+)' }
   - { run: <<showEvents>>, shows: deadline exceeded }
-  - { run: "ssh worker-1 curl -si POD_IP:<<webPort>>/ready", shows: 200 OK }
+  - { run: "ssh worker-1 curl -si POD_IP:<<webPort>><<endpoint.ready>>", shows: 200 OK }
   - { run: kubectl -n <<ns>> logs POD, shows: self-check }
   - { run: <<showProbes>>, shows: "Readiness:" }
 solution:

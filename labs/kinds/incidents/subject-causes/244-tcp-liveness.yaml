@@ -18,10 +18,11 @@ waitSeconds: 120
 diagnosis:
   - { run: <<listPods>>, shows: '^(?<POD><<web>>-\S+) +0/1 +Running +0 +\S+ +(?<POD_IP>\S+)' }
   - { run: <<showEvents>>, shows: deadline exceeded }
-  - { run: "ssh worker-1 curl -sS -m 9 POD_IP:<<webPort>>/livez", shows: timed out }
+  - { run: <<showEndpoints>>, shows: the process responds }
+  - { run: "ssh worker-1 curl -sS -m 9 POD_IP:<<webPort>><<endpoint.live>>", shows: timed out }
   - { run: <<showProbes>>, shows: "Liveness: +tcp-socket" }
 solution:
-  - "sed -i '/livenessProbe/,/port:/s|tcpSocket:|httpGet:\\n            path: /livez|' <<manifest>>"
+  - "sed -i '/livenessProbe/,/port:/s|tcpSocket:|httpGet:\\n            path: <<endpoint.live>>|' <<manifest>>"
   - <<apply>>
 right:
   undo-and-release:
@@ -42,8 +43,8 @@ wrong:
     commands:
       - >-
         <<editApp>> '[{"op":"add","path":"<<app>>/livenessProbe",
-        "value":{"httpGet":{"path":"/healthz","port":<<webPort>>}}}]'
+        "value":{"httpGet":{"path":"<<endpoint.full>>","port":<<webPort>>}}}]'
     fails: lasting
     when:
       object: deployment/<<web>>
-      cel: object.spec.template.spec.containers[0].?livenessProbe.?httpGet.?path.orValue("") == "/healthz"
+      cel: object.spec.template.spec.containers[0].?livenessProbe.?httpGet.?path.orValue("") == "<<endpoint.full>>"

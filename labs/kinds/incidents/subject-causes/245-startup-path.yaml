@@ -7,12 +7,10 @@ section: events
 symptom: rollout
 touches: [web]
 pictureRun: { commands: [kubectl -n <<ns>> rollout restart deployment <<web>>, sleep 60] }
-variables:
-  unknownPath: [/live, /alive, /health, /started, /health/live]
 change:
   - >-
     <<editApp>> '[{"op":"add","path":"<<app>>/image","value":"workbook.example/web-app:<<nextVersion>>"},
-    {"op":"add","path":"<<app>>/startupProbe","value":{"httpGet":{"path":"<<unknownPath>>","port":<<webPort>>},
+    {"op":"add","path":"<<app>>/startupProbe","value":{"httpGet":{"path":"<<endpoint.unknown>>","port":<<webPort>>},
     "periodSeconds":<<startup.period>>,"failureThreshold":<<startup.attempts>>}}]'
 waitSeconds: 60
 diagnosis:
@@ -20,11 +18,11 @@ diagnosis:
   - { run: kubectl -n <<ns>> logs POD --previous, shows: warmed up }
   - { run: <<showEvents>>, shows: "statuscode: 404" }
   - { run: <<showProbes>>, shows: "Startup:" }
-solution: ["sed -i 's|path: <<unknownPath>>$|path: /livez|' <<manifest>>", <<apply>>]
+solution: ["sed -i 's|path: <<endpoint.unknown>>$|path: <<endpoint.live>>|' <<manifest>>", <<apply>>]
 right:
   undo-and-replace:
     - kubectl -n <<ns>> rollout undo deployment <<web>>
-    - "sed -i 's|path: <<unknownPath>>$|path: /livez|' <<manifest>>"
+    - "sed -i 's|path: <<endpoint.unknown>>$|path: <<endpoint.live>>|' <<manifest>>"
     - kubectl replace -f <<manifest>>
 wrong:
   more-time:
@@ -34,11 +32,11 @@ wrong:
       object: deployment/<<web>>
       cel: >-
         object.spec.template.spec.containers.exists(c, has(c.startupProbe) && 
-        c.startupProbe.?httpGet.?path.orValue("") == "<<unknownPath>>" &&
+        c.startupProbe.?httpGet.?path.orValue("") == "<<endpoint.unknown>>" &&
         c.startupProbe.periodSeconds * c.startupProbe.failureThreshold > <<startup.budget>>)
   thorough:
-    commands: ["sed -i 's|path: <<unknownPath>>$|path: /healthz|' <<manifest>>", <<apply>>]
+    commands: ["sed -i 's|path: <<endpoint.unknown>>$|path: <<endpoint.full>>|' <<manifest>>", <<apply>>]
     fails: lasting
     when:
       object: deployment/<<web>>
-      cel: object.spec.template.spec.containers[0].?startupProbe.?httpGet.?path.orValue("") == "/healthz"
+      cel: object.spec.template.spec.containers[0].?startupProbe.?httpGet.?path.orValue("") == "<<endpoint.full>>"

@@ -11,11 +11,7 @@ task: |-
   <<request>>
   ```
 
-  The server has three health endpoints:
-
-  - `/livez`: the process responds.
-  - `/ready`: it has warmed up, and can serve.
-  - `/healthz`: it can serve, and `<<api>>` responds.
+  The server has three health endpoints, and lists them in its log at each start.
 
   <<goal>> You are done when:
 
@@ -23,7 +19,7 @@ task: |-
   - No request fails while replicas are added, and a hung replica is back within three minutes.
   - While `<<api>>` is down, no request fails, nothing restarts, and a new replica can start.
   - The replicas and all three probes are still there.
-  - The application is the same: the current release <<nextVersion>>, no new environment variable, and the ConfigMap `<<settings>>` as it is.
+  - The application is the same: the current release <<nextVersion>>, no additional environment variable, and the ConfigMap `<<settings>>` as it is.
 
 symptoms:
   degraded:

@@ -1,9 +1,9 @@
 title: A readiness probe that gives up before the reply
-change: After a replica had served damaged records, the team switched on a self-check for `/ready`. A container reads its settings only at its start, so the running Pods were not affected.
+change: After a replica had served damaged records, the team switched on a self-check for `<<endpoint.ready>>`. A container reads its settings only at its start, so the running Pods were not affected.
 exposedBy: Version <<nextVersion>> was released.
 explanation: >-
   The self-check takes <<readiness.slowMillis>> ms, but the readiness probe waited only <<readiness.timeout>> seconds. So the new Pod never became ready, and the
-  rollout waited for it. The other two probes do not ask `/ready`, which is why nothing was restarted. The repair is a longer `timeoutSeconds`.
+  rollout waited for it. The other two probes do not ask `<<endpoint.ready>>`, which is why nothing was restarted. The repair is a longer `timeoutSeconds`.
 rule: The kubelet cannot tell a late reply from none, so a probe's timeout must outlast the slowest healthy reply.
 diagnosis:
   - The new Pod is not ready, and is not restarted.
