@@ -14,7 +14,8 @@ fail() { echo "real-nodes: $1" >&2; exit 2; }
 [ -d /sys/fs/cgroup/freezer ] || fail "needs cgroup v1"
 
 missing=()
-for package in nginx-light haproxy containerd runc containernetworking-plugins busybox netcat-openbsd socat iptables conntrack iproute2 buildah curl jq openssl; do
+for package in nginx-light haproxy containerd runc containernetworking-plugins busybox netcat-openbsd socat iptables conntrack iproute2 buildah curl jq openssl \
+  tcpdump iputils-ping net-tools dnsmasq-base dhcpcd-base; do
   [ "$(dpkg-query -Wf '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
 if [ ${#missing[@]} -gt 0 ]; then

@@ -28,7 +28,10 @@ network() {
 # start_machine NAME ADDRESS: its root is an overlay in memory, so no command there changes this machine's files.
 start_machine() {
   addresses[$1]=$2
-  host "$1" "$2/24" router lan 192.168.64.1
+  local subnet=${2%.*} link=lan
+  [ "$subnet" = 192.168.64 ] || link=lan-${subnet##*.}
+  ip -n router link show "$link" &>/dev/null || switch router "$link" "$subnet.1/24"
+  host "$1" "$2/24" router "$link" "$subnet.1"
   create_cgroup "$1"
   (join_cgroup "$1"; exec ip netns exec "$1" unshare --uts --ipc --cgroup --pid --fork bash "$incidents/machine.sh" "$1" "$controllers") &
   local parent=$!
@@ -48,7 +51,7 @@ start_node() {
   preparations[$1]=$!
 }
 
-# start_etcd QUOTA-BYTES MEMBER… runs etcd on machines of its own, for the cluster and for etcdctl.
+# [FLAGS=…] start_etcd QUOTA-BYTES MEMBER… runs etcd on machines of its own, for the cluster and for etcdctl.
 start_etcd() {
   local name peers=() clients=()
   for name in "${@:2}"; do
@@ -56,7 +59,7 @@ start_etcd() {
     clients+=("http://${addresses[$name]}:2379")
   done
   for name in "${@:2}"; do
-    echo "--name=$name --data-dir=/var/lib/etcd --quota-backend-bytes=$1 --peer-auto-tls --initial-cluster=$(joined "${peers[@]}")" \
+    echo "--name=$name --data-dir=/var/lib/etcd --quota-backend-bytes=$1 --peer-auto-tls ${FLAGS:-} --initial-cluster=$(joined "${peers[@]}")" \
       --{listen,initial-advertise}-peer-urls="https://${addresses[$name]}:2380" \
       --{listen,advertise}-client-urls="http://${addresses[$name]}:2379" | ssh "$name" 'cat >/run/etcd.flags'
     ssh "$name" systemctl start etcd
@@ -67,13 +70,18 @@ start_etcd() {
 }
 joined() { local IFS=,; echo "$*"; }
 
-start_cluster() {
-  local name other join
+route_pod_cidrs() {
+  local name other
   for name in "${!pod_cidrs[@]}"; do
     for other in "${!pod_cidrs[@]}"; do
       [ "$name" = "$other" ] || ip -n "$name" route add "${pod_cidrs[$other]}" via "${addresses[$other]}"
     done
   done
+}
+
+start_cluster() {
+  local name join
+  route_pod_cidrs
   wait "${preparations["control-plane"]}" || { cat ~/spawned.log; return 1; }
   ssh control-plane bash "$incidents/init.sh" "${ETCDCTL_ENDPOINTS:-}" || return
   mkdir ~/cp
@@ -91,20 +99,21 @@ start_cluster() {
   kubectl -n kube-system rollout status daemonset/kube-proxy --timeout=300s
 }
 
-# load_balancer ADDRESS gives the address to the first Service of that type, and forwards each connection unchanged to a
-# worker that passes the Service's health check.
+# load_balancer ADDRESS [PORT] gives the address to the first Service of that type, and forwards each connection unchanged
+# to a worker that passes the Service's health check, or else the one on PORT.
 load_balancer() {
   local namespace name port=0 ip node hops
   while sleep 2; do
     if kubectl get services -A -o json --request-timeout=5s >~/services.json; then
       read -r namespace name port ip < <(jq -r 'first(.items[] | select(.spec.type == "LoadBalancer"))
         | "\(.metadata.namespace) \(.metadata.name) \(.spec.healthCheckNodePort // 0) \(.status.loadBalancer.ingress[0].ip // "")"' ~/services.json) || continue
+      [ "$port" != 0 ] || port=${2:-0}
       [ -n "$ip" ] || k -n "$namespace" patch service "$name" --subresource=status -p "{\"status\":{\"loadBalancer\":{\"ingress\":[{\"ip\":\"$1\"}]}}}"
     fi
     hops=()
     for node in "${!pod_cidrs[@]}"; do
       [ "$node" != control-plane ] || continue
-      if [ "$port" = 0 ] || curl -fsm 1 "${addresses[$node]}:$port"; then hops+=(nexthop via "${addresses[$node]}"); fi
+      if [ "$port" = 0 ] || curl -fsm 1 "${addresses[$node]}:$port/healthz"; then hops+=(nexthop via "${addresses[$node]}"); fi
     done
     if [ ${#hops[@]} = 0 ]; then ip -n router route replace blackhole "$1"; else ip -n router route replace "$1" "${hops[@]}"; fi
   done
@@ -112,10 +121,11 @@ load_balancer() {
 
 # outside_host ADDRESS PORT: nginx behind the router, which responds with the client's address.
 outside_host() {
-  host outside "$1/32" router outside
-  ip -n outside route add default via 198.18.0.1 dev eth0 onlink
+  local name=outside-$((++outside_hosts))
+  host $name "$1/32" router outside
+  ip -n $name route add default via 198.18.0.1 dev eth0 onlink
   ip -n router route add "$1" dev outside
-  web_server outside "listen $2; return 200 '\$remote_addr\n';"
+  web_server $name "listen $2; return 200 '\$remote_addr\n';"
 }
 
 # In a private network, the router knows the way back to each Pod.

@@ -18,15 +18,7 @@ kubernetesVersion: $(kubeadm version -o short)
 networking: { serviceSubnet: 10.96.0.0/12, podSubnet: 10.244.0.0/16 }
 etcd: { $etcd }
 ---
-apiVersion: kubelet.config.k8s.io/v1beta1
-kind: KubeletConfiguration
-cgroupDriver: cgroupfs
-protectKernelDefaults: true
-failSwapOn: false
-oomScoreAdj: 0
-evictionHard: { memory.available: 1Mi }
-imageGCHighThresholdPercent: 100
-localStorageCapacityIsolation: false
+$(cat "$(dirname "$0")/kubelet.yaml")
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration

@@ -41,5 +41,6 @@ cni = { bin_dir = "/opt/cni/bin", conf_dir = "/etc/cni/net.d" }
 registry.mirrors."*".endpoint = ["http://$2"]
 CONFIG
 systemctl start containerd
+timeout 120 sh -c 'until ctr version; do sleep 1; done' &>/dev/null
 # A simulated node has every image, so no pull may take long.
 ctr --connect-timeout 60s -n k8s.io images pull --plain-http "$2/pause:1" >/dev/null

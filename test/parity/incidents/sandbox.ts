@@ -9,11 +9,11 @@ export interface RealShell extends AsyncDisposable {
   readonly run: (line: string) => Promise<{ readonly output: string; readonly exitCode: number }>;
 }
 
-/** Opens one bash with the functions of cluster.sh, in the sandbox of start-nodes.sh. Whatever it starts ends with it. */
-export function openRealShell(): RealShell {
+/** Opens one bash with the functions of a file, in the sandbox of start-nodes.sh. Whatever it starts ends with it. */
+export function openRealShell(functions: string = join(import.meta.dirname, "cluster.sh")): RealShell {
   const directory = mkdtempSync(join(tmpdir(), "workbook-incident-"));
   const file = join(directory, "line");
-  const shell = spawn("bash", ["../start-nodes.sh", "shell.sh"], {
+  const shell = spawn("bash", ["../start-nodes.sh", "shell.sh", functions], {
     cwd: import.meta.dirname,
     stdio: ["pipe", "pipe", "inherit"],
   });

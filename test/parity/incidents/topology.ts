@@ -25,7 +25,7 @@ function withControlPlaneNode(topology: Topology): Topology {
   return nodes[0]?.name === CONTROL_PLANE ? topology : { ...topology, nodes: [{ name: CONTROL_PLANE }, ...nodes] };
 }
 
-function etcdCommands({ etcd }: Topology): readonly string[] {
+export function etcdCommands({ etcd }: Topology): readonly string[] {
   if (etcd === undefined) return [];
   const machines = etcdMachines(etcd);
   const members = machines.map(({ name }) => name).filter((name) => etcd.spares?.includes(name) !== true);
@@ -35,7 +35,7 @@ function etcdCommands({ etcd }: Topology): readonly string[] {
   ];
 }
 
-function outsideCommands({ outside: [host] = [], internet }: Topology): readonly string[] {
+export function outsideCommands({ outside: [host] = [], internet }: Topology): readonly string[] {
   if (host?.ip === undefined) return [];
   const gateway = internet && Object.entries(internet.addresses).map(([node, ip]) => `public_address ${node} ${ip}`);
   return [`outside_host ${host.ip} ${host.ports[0]}`, ...(gateway ?? ["route_replies"])];

@@ -45,7 +45,7 @@ write_images() {
 
 serve_images() {
   web_server top "root $HOME/registry; listen 5000; default_type application/vnd.oci.image.manifest.v1+json;
-    location ~ /(sha256:.*) { try_files /\$1 =404; } location ~ /([^/]+)/manifests/ { try_files /\$1 =404; }"
+    location ~ /(sha256:.*) { try_files /\$1 =404; } location ~ /([^/]+)/manifests/(.*) { try_files /\$1:\$2 /\$1 =404; }"
 }
 
 write_programs() {

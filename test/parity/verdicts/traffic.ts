@@ -29,7 +29,10 @@ interface Reply {
 export type Counts = Readonly<Record<string, number>>;
 
 /** Sends requests at a steady rate, and returns the function that stops them. */
-export function startTraffic({ signal }: Trial, { url, perSecond, keepAlive = false }: Client): () => Promise<Traffic> {
+export function startTraffic(
+  { signal }: Pick<Trial, "signal">,
+  { url, perSecond, keepAlive = false }: Client,
+): () => Promise<Traffic> {
   const agent = new Agent({ keepAlive });
   const elapsed = stopwatch();
   const pending: Promise<Reply & { readonly second: number; readonly took: number }>[] = [];

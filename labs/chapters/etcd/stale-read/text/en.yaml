@@ -101,3 +101,4 @@ hints:
   - Cut off `etcd-3`, run `etcdctl put teapots 4`, and then `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`.
 simplified:
   - The API server reads from etcd linearizably, but its own watch cache can lag behind.
+  - A real etcdctl refuses `--endpoints` while `ETCDCTL_ENDPOINTS` is set, so unset that variable first.

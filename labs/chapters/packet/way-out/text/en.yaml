@@ -97,3 +97,4 @@ hints:
 simplified:
   - A reboot erases such rules, so the network plugin or ip-masq-agent writes them.
   - An exception at the very top also skips kube-proxy's chain, so a real one comes after that.
+  - On a real node, a rule without any condition also masquerades loopback traffic, which can break `kubectl exec`.

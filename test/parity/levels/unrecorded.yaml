@@ -1,0 +1,61 @@
+# The levels that have no recording in ../data/levels. Remove a level here when you record it.
+- reason: Their verdicts depend on timing, so they need an idle machine and `record.ts --timed`.
+  levels:
+    - load-balancing/slow-pod
+    - probes/black-friday
+    - probes/crash-loop
+    - probes/endless-start
+    - probes/frozen-shop
+    - probes/lying-probe
+    - probes/slow-is-not-dead
+    - probes/step-aside
+    - termination/beat-the-clock
+    - termination/get-it-killed
+    - termination/past-the-shell
+    - termination/save-the-requests
+    - termination/silent-hook
+    - termination/slow-proxy
+    - termination/zero-downtime
+- reason: Their plays are written, but have not been recorded yet.
+  levels:
+    - cni/after-the-crash
+    - cni/four-at-once
+    - components/asleep-on-the-job
+    - components/bind-two-pods
+    - components/follow-a-deployment
+    - components/make-kubectl-lie
+    - components/one-battery
+    - components/running-but-unreachable
+    - components/serve-without-kubectl
+    - components/undying-pod
+    - etcd/crash-the-leader
+    - etcd/patch-night
+    - etcd/restore-the-state
+    - etcd/sell-it-twice
+    - etcd/spare-members
+    - etcd/stale-read
+    - etcd/three-sites
+    - etcd/two-sales
+    - ip-classes/call-every-host
+    - ip-classes/five-classes
+    - ip-classes/move-the-mask
+    - ip-classes/plan-the-ranges
+    - ip-classes/private-routes
+    - ip-classes/running-but-refused
+    - ip-classes/steal-an-address
+    - load-balancing/host-and-path
+    - load-balancing/missing-endpoints
+    - load-balancing/one-public-address
+    - load-balancing/overload-a-pod
+    - load-balancing/release-day
+    - load-balancing/split-the-connection
+    - load-balancing/take-turns
+    - pods/burnt-loaf
+    - pods/call-the-baker
+    - pods/move-back-in
+    - pods/opening-day
+    - pods/pass-the-bread
+    - pods/room-for-a-sidecar
+    - pods/steal-the-address
+    - pods/wake-the-shop
+    - termination/catch-it-terminating
