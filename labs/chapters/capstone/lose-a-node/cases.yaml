@@ -13,6 +13,15 @@ right:
     edits:
       budget.yaml: |
         +  unhealthyPodEvictionPolicy: AlwaysAllow
+  selects-by-label-keys:
+    edits:
+      ferry.yaml: |
+        -          labelSelector:
+        -            matchLabels:
+        -              app: ferry
+        -          matchLabelKeys: [pod-template-hash]
+        +          labelSelector: {}
+        +          matchLabelKeys: [app, pod-template-hash]
 wrong:
   minimum-available:
     edits:
@@ -66,6 +75,31 @@ wrong:
         -      app: ferry
         +      app: boat
     fails: budget
+  a-quarter:
+    edits:
+      budget.yaml: |
+        -  maxUnavailable: 1
+        +  maxUnavailable: 25%
+    fails: budget
+    message: budget/percentage
+  avoids-another-application:
+    edits:
+      ferry.yaml: |
+        -      topologySpreadConstraints:
+        -        - topologyKey: kubernetes.io/hostname
+        -          maxSkew: 1
+        -          whenUnsatisfiable: DoNotSchedule
+        -          labelSelector:
+        -            matchLabels:
+        -              app: ferry
+        -          matchLabelKeys: [pod-template-hash]
+        -          nodeTaintsPolicy: Honor
+        +      affinity:
+        +        podAntiAffinity:
+        +          requiredDuringSchedulingIgnoredDuringExecution:
+        +            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: boat } } }
+    fails: survives
+    message: survives/rule
 survivors:
   "port:ferry.yaml#*": The grader refuses it as out of scope, which the mutation test does not consult.
   "name:ferry.yaml#*": The grader refuses it as out of scope, which the mutation test does not consult.
@@ -73,7 +107,7 @@ redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:
   right:
-    - says: Uses a hard spread that honors taints, and a budget of a quarter
+    - says: Uses a hard spread that honors taints
       from: start
       edits:
         ferry.yaml: |2
@@ -89,7 +123,7 @@ blind:
         budget.yaml: |
           -spec: {}
           +spec:
-          +  maxUnavailable: 25%
+          +  maxUnavailable: 1
           +  selector: { matchLabels: { app: ferry } }
     - says: Prefers anti-affinity within a revision
       from: start

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 525
 answer: files
 simulatedOnly: add-ons
@@ -48,9 +49,25 @@ checks:
         object: deployment/ferry
         cel: >-
           object.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c, c.topologyKey == "kubernetes.io/hostname"
-          && c.maxSkew == 1 && has(c.labelSelector) && (has(c.labelSelector.matchExpressions)
-          || c.labelSelector.?matchLabels.?app.orValue("") == "ferry"))
-          || has(object.spec.template.spec.?affinity.podAntiAffinity)
+          && c.maxSkew == 1) || has(object.spec.template.spec.?affinity.podAntiAffinity)
+      # The new node is so small that the scheduler prefers worker-1, unless a rule keeps the replicas apart.
+      - message: survives/rule
+        after:
+          - |-
+            kubectl create -f - <<'EOF'
+            apiVersion: v1
+            kind: Node
+            metadata: { name: small, labels: { kubernetes.io/hostname: small } }
+            status:
+              capacity: { cpu: 100m, memory: 64Mi, pods: "1" }
+              conditions: [{ type: Ready, status: "True" }]
+            EOF
+          - sleep 6
+          - kubectl delete pods -l app=ferry --field-selector spec.nodeName=worker-2 --wait=false
+          - sleep 1
+        objects: pods
+        selector: { app: ferry }
+        cel: objects.exists(p, p.spec.?nodeName.orValue("") == "small")
   - id: budget
     points: 2
     conditions:
@@ -58,6 +75,11 @@ checks:
         cel: objects.size() == 1 && objects[0].status.expectedPods == 2 && objects[0].status.desiredHealthy == 1
         observed: >-
           objects.map(b, string(b.status.desiredHealthy) + "/" + string(b.status.expectedPods)).join(", ")
+      # Any percentage allows a second eviction at some number of replicas, which may be too large to run here.
+      - message: budget/percentage
+        objects: poddisruptionbudgets
+        cel: '!string(objects[0].spec.?maxUnavailable.orValue(1)).endsWith("%")'
+        observed: objects[0].spec.?maxUnavailable.orValue(1)
       - message: budget/scaled
         after: [kubectl delete hpa ferry, kubectl scale deployment ferry --replicas=4, sleep 1]
         objects: poddisruptionbudgets

@@ -1,6 +1,6 @@
 steps:
   survives, replacement: Both replicas run on `worker-2`, which is about to lose power. Add a rule to `ferry.yaml` that keeps them apart while both nodes work, but lets them share the last one, and press **Apply**.
-  budget: Nodes also go down for maintenance. Complete `budget.yaml` so that a drain takes one `ferry` replica at a time, however many run.
+  budget: Nodes also go down for maintenance. Complete `budget.yaml` so that a drain takes one `ferry` replica at a time, however far the site is scaled up later.
 checks:
   selector: { title: The budget does not cover every Pod in the namespace }
   survives:
@@ -46,6 +46,10 @@ messages:
     observed: the budget keeps {found}
     happened: With four replicas, the budget kept {found} instead of three.
     next: Which field of a budget keeps its meaning when the replica count changes?
+  budget/percentage:
+    expected: a budget that allows one eviction at any number of replicas
+    happened: A budget of {found} grows with the site, so a drain of a larger one would take several replicas at once.
+    next: Which kind of value stays the same when the replica count changes?
 hints:
   - One change is `topologySpreadConstraints` in the Pod template, and the other goes into the budget.
   - The spread constraint should count only the new revision's Pods, and leave out a node that is cordoned or down. The budget needs a selector and a number.
