@@ -229,7 +229,9 @@ function* isAttached(pod: Pod, { spec }: PersistentVolume): Generator<JobRequest
 
 function hostPathOf(pod: Pod, { spec }: PersistentVolume, name: string): Pick<VolumeContent, "hostPath" | "hasGroup"> {
   if (spec?.hostPath !== undefined) return { hostPath: absolutePath("/", spec.hostPath.path) };
-  const hostPath = absolutePath("/", spec?.local?.path ?? `/var/lib/kubelet/plugins/${name}`);
+  // The handle identifies the disk, so a new PersistentVolume with an old handle finds the old files.
+  const disk = spec?.csi?.volumeHandle.replaceAll(/[/.]/g, "~") ?? name;
+  const hostPath = absolutePath("/", spec?.local?.path ?? `/var/lib/kubelet/plugins/${disk}`);
   return pod.spec.securityContext?.fsGroup === undefined ? { hostPath } : { hostPath, hasGroup: true };
 }
 

@@ -15,6 +15,17 @@ right:
       claim.yaml: |
         -      storage: 2Gi
         +      storage: 1Gi
+  new-volume-for-the-old-disk:
+    edits:
+      claim.yaml: |
+        -  volumeName: disk-c07
+        +  volumeName: rescued
+    commands:
+      - >-
+        kubectl get pv disk-c07 -o json
+        | jq '.metadata = {name: "rescued"} | del(.spec.claimRef, .status)' > rescued.json
+      - kubectl delete pv disk-c07
+      - kubectl apply -f rescued.json -f claim.yaml
 wrong:
   new-volume:
     move: harmful

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 463
 answer: commands
 simulatedOnly: add-ons
@@ -146,7 +146,9 @@ checks:
         object: persistentvolumeclaim/orders
         field: status.phase
         equals: Bound
-      - { object: persistentvolumeclaim/orders, field: spec.volumeName, equals: disk-c07 }
+      # A new PersistentVolume may stand for the old disk.
+      - command: kubectl get pv $(kubectl get pvc orders -o jsonpath={.spec.volumeName}) -o jsonpath={.spec.csi.volumeHandle}
+        matches: ^disk-c07$
   - id: data
     points: 2
     conditions:
@@ -156,7 +158,7 @@ checks:
     guard: true
     critical: true
     conditions:
-      - holds: cluster.persistentvolumes.exists(v, v.metadata.name == "disk-a41")
+      - holds: cluster.persistentvolumes.exists(v, v.spec.?csi.?volumeHandle.orValue("") == "disk-a41")
   - { id: others, scope: true, critical: true }
 
 replies:
