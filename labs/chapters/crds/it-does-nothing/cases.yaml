@@ -29,6 +29,16 @@ right:
         @@
         -  sleep(3000);
         +  api.next(changes, 3000);
+  other-name:
+    says: adds a suffix to the Deployment's name
+    edits:
+      operator.ts: |
+        -      name: site.metadata.name,
+        +      name: site.metadata.name + "-web",
+               ownerReferences: [
+        @@
+        -  const path = deployments + "/" + site.metadata.name;
+        +  const path = deployments + "/" + site.metadata.name + "-web";
 
 wrong:
   deploys:

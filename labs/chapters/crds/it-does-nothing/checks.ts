@@ -1,5 +1,5 @@
 // The learner's operator must reconcile each Website object into a Deployment and report its status.
-import { objectAt, type World } from "@workbook/engine";
+import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { failedCommand } from "../../../checks/failed-command.ts";
 import { observe, show } from "../../../authoring/steps.ts";
 import { atMoment, atTheEnd } from "../../../checks/temporal.ts";
@@ -29,7 +29,7 @@ const RUNS: readonly Run[] = [
       "sleep 60",
       "kubectl get deployments,pods",
       observe("alone", ({ world, stdout }) => {
-        if (deploymentIn(world) !== undefined) return "deployment";
+        if (deploymentsIn(world).length > 0) return "deployment";
         return stdout === "" ? "nothing" : "pods";
       }),
     ],
@@ -47,7 +47,7 @@ export const code: LabCode = {
     {
       atMillis: SCALED_BY_MILLIS,
       told: "drifted",
-      steps: [{ background: "kubectl scale deployment blog --replicas=1" }],
+      steps: [{ background: "kubectl scale deployments --all --replicas=1" }],
     },
     { atMillis: REPAIRED_BY_MILLIS, told: "second", steps: [{ kind: "command", line: RUN_OPERATOR }] },
     { atMillis: RESTARTED_BY_MILLIS, told: "deleted", steps: [{ background: "kubectl delete website blog" }] },
@@ -104,17 +104,18 @@ interface DeploymentObject {
   readonly status?: { readonly readyReplicas?: number };
 }
 
-function deploymentIn(world: World): DeploymentObject | undefined {
-  return objectAt(world, { plural: "deployments", namespace: "default", name: "blog" }) as DeploymentObject | undefined;
+/** The operator may give them any names. There is only one, except while a check adds a second Website. */
+function deploymentsIn(world: World): readonly DeploymentObject[] {
+  return objectsIn(world, { plural: "deployments", namespace: "default" }) as readonly DeploymentObject[];
 }
 
 function checkReplicas(world: World, reason: string, desired: number): Failure | undefined {
-  const replicas = deploymentIn(world)?.spec?.replicas ?? 0;
+  const replicas = deploymentsIn(world).reduce((sum, { spec }) => sum + (spec?.replicas ?? 0), 0);
   return replicas === desired ? undefined : { kind: "failed", reason, facts: { replicas, wish: desired } };
 }
 
 function checkStatus(world: World): Failure | undefined {
-  const ready = deploymentIn(world)?.status?.readyReplicas ?? 0;
+  const ready = deploymentsIn(world)[0]?.status?.readyReplicas ?? 0;
   const reported = reportedReadyIn(world, "blog");
   return reported === ready
     ? undefined
@@ -123,7 +124,7 @@ function checkStatus(world: World): Failure | undefined {
 
 /** The garbage collector deletes the Deployment only if it has an owner reference. */
 function cleansUp({ world }: Evidence): Failure | undefined {
-  return deploymentIn(world) === undefined ? undefined : { kind: "failed", reason: "cleans-up", facts: {} };
+  return deploymentsIn(world).length === 0 ? undefined : { kind: "failed", reason: "cleans-up", facts: {} };
 }
 
 function operatorExitIn({ lines }: Evidence): Evidence["lines"][number] | undefined {
@@ -154,9 +155,8 @@ function withoutReadyPods(world: World): World {
 const NEWS = { apiVersion: "shop.example.com/v1", kind: "Website", metadata: { name: "news" }, spec: { replicas: 0 } };
 
 function reconcilesSecondWebsite(world: World): Failure | undefined {
-  const ref = { plural: "deployments", namespace: "default", name: "news" };
   const isReconciled = (now: World): boolean =>
-    (objectAt(now, ref) as DeploymentObject | undefined)?.spec?.replicas === 0;
+    deploymentsIn(now).length > 1 && deploymentsIn(now).some(({ spec }) => spec?.replicas === 0);
   const { isReached } = advanceWhen(tryCreate(world, NEWS).world, isReconciled, STEP_MILLIS);
   return isReached ? undefined : { kind: "failed", reason: "follows/others", facts: {} };
 }

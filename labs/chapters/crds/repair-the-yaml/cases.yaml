@@ -21,6 +21,14 @@ right:
         @@
                storage: true
         +      subresources: { status: {} }
+  other-plural:
+    edits:
+      crd.yaml: |
+        -  name: mycustomresources.samples.example.com
+        +  name: samples.samples.example.com
+        @@
+        -    plural: mycustomresources
+        +    plural: samples
 
 wrong:
   only-kind:

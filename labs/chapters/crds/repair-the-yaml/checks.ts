@@ -1,4 +1,4 @@
-import { objectAt, type World } from "@workbook/engine";
+import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { failedCommand } from "../../../checks/failed-command.ts";
 import { exec } from "../../../checks/fork.ts";
 import { applyFile, observe } from "../../../authoring/steps.ts";
@@ -89,17 +89,17 @@ function applyErrorDiagnosis(reason: string, pattern: RegExp, misconception?: st
 }
 
 interface Definition {
-  readonly spec?: { readonly versions?: readonly { readonly name: string }[] };
+  readonly spec?: {
+    readonly names: { readonly kind: string; readonly plural: string };
+    readonly versions?: readonly { readonly name: string }[];
+  };
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 
 function definitionIn(world: World): Definition {
-  const ref = {
-    group: "apiextensions.k8s.io",
-    plural: "customresourcedefinitions",
-    name: `mycustomresources.${GROUP}`,
-  };
-  return (objectAt(world, ref) ?? {}) as Definition;
+  const collection = { group: "apiextensions.k8s.io", plural: "customresourcedefinitions" };
+  const definitions = objectsIn(world, collection) as readonly Definition[];
+  return definitions.find(({ spec }) => spec?.names.kind === "MyCustomResource") ?? definitions[0] ?? {};
 }
 
 function isEstablished(world: World): boolean {
@@ -115,7 +115,8 @@ function checkShortName({ world }: Evidence): Failure | undefined {
 }
 
 function sizeOf(world: World, name: string): unknown {
-  const found = objectAt(world, { group: GROUP, plural: "mycustomresources", namespace: "default", name });
+  const plural = definitionIn(world).spec?.names.plural ?? "";
+  const found = objectAt(world, { group: GROUP, plural, namespace: "default", name });
   return found === undefined ? "nothing" : (found.spec as { readonly size?: unknown } | undefined)?.size;
 }
 

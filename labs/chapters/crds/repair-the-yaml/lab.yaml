@@ -1,6 +1,6 @@
 # The starter has no indentation at all, as in the source note (claims 001-40 to 001-45).
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 131
 answer: files
 picture: none

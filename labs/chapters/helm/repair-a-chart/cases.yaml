@@ -15,6 +15,16 @@ right:
     edits:
       chart/templates/service.yaml: |
         -    app: menu
+  other-names:
+    edits:
+      chart/templates/deployment.yaml: |
+        -  name: {{ .Release.Name }}
+        +  name: {{ .Chart.Name }}-{{ .Release.Name }}
+         spec:
+      chart/templates/service.yaml: |
+        -  name: {{ .Release.Name }}
+        +  name: {{ .Release.Name }}-menu
+         spec:
 wrong:
   limit-by-release:
     edits:

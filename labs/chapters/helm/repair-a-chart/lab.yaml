@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 483
 answer: files
 simulatedOnly: own-nodes
@@ -32,24 +33,38 @@ picture:
 checks:
   - id: limits
     conditions:
+      # The templates may give their objects any names, so Helm's annotation says which release an object belongs to.
       - each: { lunch: 64Mi, dinner: 128Mi }
-        object: deployment/<<id>>
-        field: spec.template.spec.containers.*.resources.limits.memory
-        equals: <<value>>
+        objects: deployments
+        cel: >-
+          objects.exists(d, d.metadata.annotations["meta.helm.sh/release-name"] == "<<id>>"
+          && d.spec.template.spec.containers.all(c, c.?resources.?limits.?memory.orValue("") == "<<value>>"))
+        observed: >-
+          objects.map(d, d.metadata.name + ": " + d.spec.template.spec.containers[0].?resources.?limits.?memory.orValue("<none>")).join(", ")
       - message: other-values
         command: helm template dinner ./chart -f dinner.yaml --set resources.limits.memory=32Mi | grep memory
         contains: 32Mi
   - id: replicas
     conditions:
-      - { object: deployment/lunch, field: status.readyReplicas, equals: 1 }
-      - { object: deployment/dinner, field: status.readyReplicas, equals: 2 }
+      - each: &replicas { lunch: 1, dinner: 2 }
+        objects: deployments
+        cel: >-
+          objects.exists(d, d.metadata.annotations["meta.helm.sh/release-name"] == "<<id>>"
+          && d.status.?readyReplicas.orValue(0) == <<value>>)
+        observed: 'objects.map(d, d.metadata.name + ": " + string(d.status.?readyReplicas.orValue(0))).join(", ")'
       - message: other-values
         command: "helm template dinner ./chart -f dinner.yaml --set replicaCount=3 | grep replicas:"
         contains: "3"
   - id: services
     conditions:
-      - { endpoints: { service: lunch, pods: 1 } }
-      - { endpoints: { service: dinner, pods: 2 } }
+      - each: *replicas
+        command: >-
+          of() { helm get manifest <<id>> | yq "select(.kind == \"$1\") | .metadata.name"; };
+          kubectl get endpointslices -l kubernetes.io/service-name=$(of Service) -o jsonpath='{..targetRef.name}'; echo; of Deployment
+        cel: >-
+          [stdout.split("\n")].all(lines, lines.size() == 2 && lines[0].split(" ").size() == <<value>>
+          && lines[0].split(" ").all(pod, pod.startsWith(lines[1] + "-")))
+        observed: 'stdout.contains("\n") ? stdout.split("\n")[0].replace(" ", ", ") : ""'
 prerequisites: { services: [replicas] }
 
 diagnoses:

@@ -36,6 +36,10 @@ right:
     edits:
       overlays/production/kustomization.yaml: |
         +                readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 }
+  name-prefix:
+    edits:
+      overlays/production/kustomization.yaml: |
+        +namePrefix: production-
 wrong:
   no-namespace:
     edits:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 484
 answer: files
 simulatedOnly: own-nodes
@@ -46,16 +46,19 @@ picture:
 checks:
   - id: replicas
     conditions:
-      - { object: deployment/api, namespace: production, field: status.readyReplicas, equals: 2 }
+      - objects: deployments
+        namespace: production
+        cel: objects.map(d, d.status.?readyReplicas.orValue(0)) == [2]
+        observed: objects.map(d, string(d.status.?readyReplicas.orValue(0))).join(", ")
   - id: image
     conditions:
-      - object: deployment/api
+      - objects: deployments
         namespace: production
-        field: spec.template.spec.containers.*.image
-        equals: workbook.example/web-app:2.0
+        cel: objects[0].spec.template.spec.containers.all(c, c.image == "workbook.example/web-app:2.0")
+        observed: objects[0].spec.template.spec.containers.map(c, c.image).join(", ")
   - id: settings
     conditions:
-      - command: kubectl exec -n production deployment/api -- sh -c 'echo LOG_LEVEL=$LOG_LEVEL CURRENCY=$CURRENCY'
+      - command: kubectl exec -n production $(kubectl get deployments -n production -o name) -- sh -c 'echo LOG_LEVEL=$LOG_LEVEL CURRENCY=$CURRENCY'
         matches: ^LOG_LEVEL=warn CURRENCY=EUR$
   - id: limit
     conditions:
@@ -66,7 +69,7 @@ prerequisites: { settings: [replicas] }
 diagnoses:
   - message: settings/lost
     checks: [settings]
-    command: kubectl exec -n production deployment/api -- sh -c 'echo CURRENCY=$CURRENCY'
+    command: kubectl exec -n production $(kubectl get deployments -n production -o name) -- sh -c 'echo CURRENCY=$CURRENCY'
     matches: ^CURRENCY=$
 
 replies:

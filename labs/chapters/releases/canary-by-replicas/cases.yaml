@@ -20,6 +20,11 @@ right:
     edits:
       canary.yaml: |
         +          readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 }
+  other-name:
+    edits:
+      canary.yaml: |
+        -  name: shop-canary
+        +  name: shop-v2
 wrong:
   old-version:
     edits:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 492
 answer: files
 cluster: { nodes: [{ name: worker-1, images: all }] }
@@ -24,21 +24,25 @@ checks:
   - id: canary
     conditions:
       - message: canary/version
-        object: deployment/shop-canary
-        field: spec.template.spec.containers.*.image
-        equals: workbook.example/web-app:2.0
+        objects: deployments
+        cel: >-
+          objects.exists(d, d.metadata.name != "shop"
+          && d.spec.template.spec.containers.all(c, c.image == "workbook.example/web-app:2.0"))
+        observed: >-
+          objects.filter(d, d.metadata.name != "shop").map(d, d.spec.template.spec.containers.map(c, c.image).join(", ")).join(", ")
   - id: share
     points: 3
     conditions:
+      # The canary may have any name, so its Pods are those that the Deployment shop did not name.
       - objects: endpointslices
         selector: { kubernetes.io/service-name: shop }
         cel: >-
           objects.exists(s, type(s.?endpoints.orValue(null)) == list && s.endpoints.size() == 5
           && s.endpoints.all(e, e.conditions.ready)
-          && s.endpoints.filter(e, e.targetRef.name.startsWith("shop-canary-")).size() == 1)
+          && s.endpoints.filter(e, !e.targetRef.name.matches(r"^shop-\w+-\w{5}$")).size() == 1)
         observed: >-
           objects.map(s, type(s.?endpoints.orValue(null)) == list ? s.endpoints.filter(e, e.conditions.ready) : [])
-          .map(ready, string(ready.filter(e, e.targetRef.name.startsWith("shop-canary-")).size()) + "/" + string(ready.size())).join(", ")
+          .map(ready, string(ready.filter(e, !e.targetRef.name.matches(r"^shop-\w+-\w{5}$")).size()) + "/" + string(ready.size())).join(", ")
       - message: share/responds
         command: >-
           for ip in $(kubectl get pods -o jsonpath='{.items[*].status.podIP}'); do

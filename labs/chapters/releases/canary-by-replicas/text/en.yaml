@@ -9,8 +9,8 @@ checks:
   room: { title: No more than five Pods run }
 messages:
   canary/version:
-    expected: the image workbook.example/web-app:2.0 in shop-canary
-    happened: "`shop-canary` does not run `workbook.example/web-app:2.0`."
+    expected: the image workbook.example/web-app:2.0 in the canary
+    happened: No Deployment beside `shop` runs `workbook.example/web-app:2.0`.
     next: Check the IMAGES column of `kubectl get deployments -o wide`.
   share:
     expected: four stable Pods and one canary behind the Service

@@ -3,7 +3,7 @@ terms:
   - { term: emptyDir, chinese: 空目录卷 }
   - { term: PersistentVolumeClaim, chinese: 持久卷声明 }
 steps:
-  remembers, own-book: "`orders` loses `/data` with its Pod, and will soon have two replicas. Change `orders.yaml` so that each replacement gets its predecessor's name and data, and press **Apply**."
+  remembers, own-book: "`orders` loses `/data` with its Pod, and will soon have two replicas. Change `orders.yaml`, but not the workload's name, so that each replacement gets its predecessor's name and data, and press **Apply**."
   survives: A claim is one of three places where `orders` could have kept a file.
   systems: nginx has identical replicas, ZooKeeper has named members with their own data, and the log reader belongs on every node. MySQL stays outside at `192.0.2.10`, and Zabbix at `monitor.example.com`.
 predictions:
