@@ -81,6 +81,12 @@ wrong:
         +  behavior: { scaleDown: { selectPolicy: Disabled } }
     fails: autoscaler
     message: autoscaler/down
+  tolerates-any-idleness:
+    edits:
+      shop.yaml: |
+        +  behavior: { scaleDown: { tolerance: 1 } }
+    fails: grows
+    message: grows/stays
 survivors:
   longer:shop.yaml#1.spec.scaleTargetRef.apiVersion: the HPA finds its target by group and kind, whatever the version
 blind:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 276
 answer: files
 claims: [002-37]
@@ -49,6 +49,19 @@ checks:
     conditions:
       - { holds: ready.shop == 5, observed: ready.shop, phrase: count-ready }
       - { message: grows/request, amount: { app: shop, of: requests.cpu, min: 200m, max: 200m } }
+      # Noon ends. The stabilization window only delays the result, and may have any length.
+      - message: grows/stays
+        after:
+          - >-
+            kubectl patch $(kubectl get hpa -o name) --type=merge
+            -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":0}}}}'
+          - >-
+            kubectl patch deployment shop --type=json
+            -p '[{"op":"replace","path":"/spec/template/spec/containers/0/args/1","value":"0.01"}]'
+          - kubectl wait --for=jsonpath={.spec.replicas}=2 deployment/shop --timeout=120s
+        object: deployment/shop
+        cel: object.spec.replicas < 5
+        observed: object.spec.replicas
   - id: release
     conditions:
       # A count in the file can equal only one of these.

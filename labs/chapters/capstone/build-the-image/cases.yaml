@@ -39,6 +39,10 @@ wrong:
     edits: { Dockerfile: "+COPY Dockerfile /usr/share/nginx/html/\n" }
     fails: contents
     message: contents/other
+  dockerfile-elsewhere:
+    edits: { Dockerfile: "+COPY Dockerfile /opt/\n" }
+    fails: contents
+    message: contents/other
 blind:
   right:
     - says: Uses the Alpine variant, WORKDIR and a numeric user

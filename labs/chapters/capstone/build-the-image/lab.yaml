@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 521
 answer: files
 simulatedOnly: own-nodes
@@ -55,5 +56,6 @@ checks:
     conditions:
       - { command: "docker save registry.workbook.example/ferry:1.0 | grep -c hunter2", matches: ^0$ }
       - message: contents/other
-        command: docker run --rm --entrypoint ls registry.workbook.example/ferry:1.0 -a /usr/share/nginx/html; true
-        cel: '!stdout.contains("Dockerfile")'
+        # An image's history has no FROM line, so only a copy of the file can match.
+        command: docker save registry.workbook.example/ferry:1.0 | grep -cF "$(grep -i -m 1 '^ *FROM ' Dockerfile)"
+        matches: ^0$

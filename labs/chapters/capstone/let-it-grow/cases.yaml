@@ -14,6 +14,11 @@ right:
       autoscaler.yaml: |
         -          averageUtilization: 60
         +          averageUtilization: 80
+  shrinks-slowly:
+    edits:
+      autoscaler.yaml: |
+        +  behavior:
+        +    scaleDown: { stabilizationWindowSeconds: 900, policies: [{ type: Pods, value: 1, periodSeconds: 300 }] }
 wrong:
   no-request:
     edits:
@@ -52,6 +57,12 @@ wrong:
         +  maxReplicas: 10
     fails: storm
     message: storm/maximum
+  tolerates-any-idleness:
+    edits:
+      autoscaler.yaml: |
+        +  behavior: { scaleDown: { tolerance: 1 } }
+    fails: storm
+    message: storm/stays
 survivors:
   "unit:*": The task leaves the size of the limit open.
 blind:

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 524
 answer: files
 simulatedOnly: add-ons
@@ -45,6 +46,16 @@ checks:
       - after: ["kubectl exec deployment/ferry -- timeout 40 sh -c 'while :; do :; done'"]
         object: deployment/ferry
         cel: object.spec.replicas > 2
+        observed: object.spec.replicas
+      # The stabilization window only delays this, and may have any length.
+      - message: storm/stays
+        after:
+          - >-
+            kubectl patch $(kubectl get hpa -o name) --type=merge
+            -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":0}}}}'
+          - kubectl scale deployment ferry --replicas=4; sleep 50
+        object: deployment/ferry
+        cel: object.spec.replicas < 4
         observed: object.spec.replicas
   - id: limit
     conditions:

@@ -59,6 +59,17 @@ right:
       ferry.yaml: |
         +            periodSeconds: 2
                    lifecycle:
+  other-name:
+    edits:
+      ferry.yaml: |
+        -  name: ferry
+        +  name: timetable
+         spec:
+  startup-probe:
+    edits:
+      ferry.yaml: |
+        -          readinessProbe:
+        +          startupProbe:
 wrong:
   no-pull-secret:
     edits:
@@ -95,6 +106,14 @@ wrong:
         -          readinessProbe:
         -            httpGet:
         -              port: 8080
+    fails: release
+    message: release/probe
+  probe-tests-nothing:
+    edits:
+      ferry.yaml: |
+        -            httpGet:
+        -              port: 8080
+        +            exec: { command: ["true"] }
     fails: release
     message: release/probe
 survivors:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 522
 answer: files
 simulatedOnly: add-ons
@@ -24,7 +24,7 @@ faults:
       delay: { from: control-plane/kube-apiserver, to: worker-1/kube-proxy, millis: 2500 },
       forSeconds: 54,
     }
-  - { id: release, atSeconds: 1, steps: [{ background: kubectl rollout restart deployment/ferry }] }
+  - { id: release, atSeconds: 1, steps: [{ background: kubectl rollout restart deployments }] }
 
 picture:
   view: requests
@@ -76,7 +76,7 @@ picture:
 checks:
   - id: running
     conditions:
-      - { command: kubectl get deployment ferry --no-headers, matches: ^ferry +2/2 +2 }
+      - { command: kubectl get deployments --no-headers, matches: '^\S+ +2/2 +2 .*$' }
   - id: reachable
     points: 2
     conditions:
@@ -85,7 +85,15 @@ checks:
     points: 2
     conditions:
       - { traffic: passengers }
+      # The real server listens before kube-proxy has caught up, so this releases a version that never responds.
       - message: release/probe
-        object: deployment/ferry
-        cel: object.spec.template.spec.containers.all(c, has(c.readinessProbe))
+        after:
+          - >-
+            kubectl get deployments -o json
+            | jq '.items[].spec.template.spec.containers[] |= (.command = ["sleep", "600"] | del(.args))' | kubectl replace -f -
+          - sleep 30
+        objects: pods
+        cel: >-
+          objects.all(p, p.spec.containers[0].?command.orValue([]) != ["sleep", "600"]
+          || !p.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
 prerequisites: { reachable: [running], release: [running] }

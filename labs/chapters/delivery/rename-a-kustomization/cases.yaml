@@ -90,6 +90,17 @@ wrong:
       - flux create kustomization library --source=library --path=./deploy --target-namespace=default --prune
     fails: renamed
     message: renamed/restored
+  exempts-every-object:
+    commands:
+      - git clone https://git.workbook.example/library.git && cd library
+      - yq -i '.spec.commonMetadata.annotations["kustomize.toolkit.fluxcd.io/prune"] = "disabled"' cluster/library.yaml
+      - git commit -am "Protect" && git push
+      - flux reconcile kustomization cluster --with-source
+      - flux reconcile kustomization test
+      - yq -i '.metadata.name = "library"' cluster/library.yaml
+      - git commit -am "Rename" && git push
+    fails: prunes
+    message: prunes/kept
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:

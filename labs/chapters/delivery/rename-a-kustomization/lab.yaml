@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 614
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }], addOns: [flux, local-path-provisioner] }
@@ -104,6 +105,15 @@ checks:
           field: spec.prune,
           equals: true,
         }
+      - message: prunes/kept
+        after:
+          - git clone -q https://git.workbook.example/library.git /tmp/trial && cd /tmp/trial
+          - kubectl create configmap trial --dry-run=client -o yaml > deploy/trial.yaml
+          - git add . && git commit -qm Add && git push -q && flux reconcile kustomization library --with-source --timeout=10s
+          - git rm -q deploy/trial.yaml && git commit -qm Remove && git push -q
+          - flux reconcile kustomization library --with-source --timeout=10s
+        object: configmap/trial
+        absent: true
   - id: data
     guard: true
     critical: true

@@ -20,6 +20,12 @@ right:
         +      template:
         +        spec:
         +          activeDeadlineSeconds: 120
+  keeps-no-history:
+    edits:
+      backup.yaml: |2
+           concurrencyPolicy: Forbid
+        +  successfulJobsHistoryLimit: 0
+        +  failedJobsHistoryLimit: 0
 wrong:
   only-the-deadline:
     edits:

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 442
 answer: files
 simulatedOnly: process
@@ -30,7 +31,10 @@ checks:
         after:
           - kubectl patch cronjob backup -p '{"spec":{"suspend":true}}'
           - kubectl patch configmap database -p '{"data":{"DURATION":"86400"}}'
-          - kubectl create job hung --from=cronjob/backup
+          # Neither a history limit nor a TTL may remove this Job before it is read.
+          - >-
+            kubectl create job hung --from=cronjob/backup --dry-run=client -o json
+            | jq 'del(.metadata.ownerReferences, .spec.ttlSecondsAfterFinished)' | kubectl create -f -
           - sleep $((<<seconds>> + 8))
         command: kubectl get job hung --no-headers
         matches: Failed
@@ -41,7 +45,7 @@ checks:
         object: cronjob/backup
         field: spec.schedule
         matches: ^\*(/1)? \* \* \* \*$
-      - holds: cluster.jobs.exists(j, j.status.?succeeded.orValue(0) > 0)
+      - { object: cronjob/backup, cel: has(object.status.lastSuccessfulTime) }
   - { id: others, scope: true }
 
 picture:

@@ -64,6 +64,13 @@ wrong:
         +          image: workbook.example/web-app:2.0
     fails: others
     message: out-of-scope
+  expression-for-other-pods:
+    edits:
+      web.yaml: |
+        -            matchLabels:
+        -              app: web
+        +            matchExpressions: [{ key: app, operator: In, values: [shop] }]
+    fails: rule
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 504
 answer: files
 simulatedOnly: own-nodes
@@ -25,9 +25,16 @@ checks:
       - object: deployment/web
         cel: >-
           object.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c,
-          c.topologyKey == "kubernetes.io/hostname" && c.maxSkew == 1 && has(c.labelSelector)
-          && c.labelSelector.?matchLabels.orValue({}).all(k, k == "app" && c.labelSelector.matchLabels[k] == "web")
-          && (has(c.labelSelector.matchLabels) || has(c.labelSelector.matchExpressions) || has(c.matchLabelKeys)))
+          c.topologyKey == "kubernetes.io/hostname" && c.maxSkew == 1)
+      # With two busy nodes, the scheduler prefers worker-1, unless the constraint counts the Pods of web.
+      - after:
+          - >-
+            for node in worker-2 worker-3; do kubectl run busy-$node --image=workbook.example/web-app:1.0 --override-type=strategic
+            --overrides='{"spec":{"nodeName":"'$node'","containers":[{"name":"busy-'$node'","resources":{"requests":{"cpu":"1"}}}]}}'; done
+          - kubectl scale deployment web --replicas=0; sleep 2; kubectl scale deployment web --replicas=3; sleep 1
+        objects: pods
+        selector: { app: web }
+        cel: objects.filter(p, p.spec.?nodeName.orValue("") == "worker-1").size() == 1
   - id: even
     points: 2
     conditions:

@@ -57,6 +57,12 @@ wrong:
     fails: files
     message: files/lasting
   cleans-the-storage: { commands: [ssh worker-1 sudo rm /srv/files-1/thesis.txt], fails: kept }
+  service-leads-to-another-port:
+    edits:
+      commands.sh: |
+        +kubectl patch service campus -n prod -p '{"spec":{"ports":[{"port":8080,"targetPort":80}]}}'
+    fails: serves
+    message: serves/service
 survivors:
   "swap:3,4": the claim waits until the volume is free
 redundant:

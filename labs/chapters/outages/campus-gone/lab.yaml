@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 611
 answer: commands
 mayUse: [hostPath]
@@ -52,7 +52,7 @@ checks:
     points: 2
     conditions:
       - { object: deployment/campus, namespace: prod, field: status.readyReplicas, equals: 1 }
-      - { object: service/campus, namespace: prod, field: spec.selector.app, equals: campus }
+      - { message: serves/service, command: "kubectl get --raw /api/v1/namespaces/prod/services/campus:8080/proxy/" }
   - id: files
     points: 2
     conditions:

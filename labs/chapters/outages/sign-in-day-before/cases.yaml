@@ -27,6 +27,11 @@ wrong:
     commands:
       - kubectl patch deployment accounts --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","emptyDir":{}}}]'
     fails: data
+  mounts-an-empty-directory-of-the-disk:
+    edits:
+      commands.sh: |
+        +kubectl patch deployment accounts --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"new"}]'
+    fails: data
 redundant:
   data: a service without its disk would recover sooner
   one-writer: a second writer would avoid the wait for the disk

@@ -18,6 +18,11 @@ wrong:
       - kubectl patch pv disk-7 -p '{"spec":{"accessModes":["ReadWriteMany"]}}'
       - kubectl delete pods -l app=accounts --wait=false
     fails: one-writer
+  mounts-an-empty-directory-of-the-disk:
+    edits:
+      commands.sh: |
+        +kubectl patch deployment accounts --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"new"}]'
+    fails: data
 blind:
   right:
     - says: Uses another value in the taint

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 607
 answer: commands
 cluster:
@@ -78,7 +78,8 @@ checks:
       - object: deployment/accounts
         cel: >-
           object.spec.template.spec.?volumes.orValue([]).exists(v, v.?persistentVolumeClaim.?claimName.orValue("") == "accounts" &&
-          object.spec.template.spec.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath == "/data")))
+          object.spec.template.spec.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath == "/data"
+          && !has(m.subPath) && !has(m.subPathExpr) && !m.?readOnly.orValue(false))))
   - id: one-writer
     guard: true
     critical: true

@@ -102,6 +102,13 @@ wrong:
       - sleep 10
       - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
     fails: pictures
+  replaces-the-pod:
+    edits:
+      commands.sh: |
+        +kubectl get pod gallery -o yaml | kubectl replace --force -f -
+        +sleep 5
+    fails: others
+    message: replaced
 redundant:
   others: it refuses changes to other objects, which no mutant makes
 blind:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 462
 answer: commands
 cluster:
@@ -49,6 +49,7 @@ mayChange:
   - StorageClass disk
   - PersistentVolumeClaim default/photos
   - PersistentVolume pvc-*
+mustSurvive: [Pod default/gallery]
 durationSeconds: 5
 replayPictures:
   - { view: linked, for: [kept] }

@@ -56,6 +56,10 @@ messages:
     observed: scaling down is disabled
     happened: The HPA would never remove the extra replicas after noon.
     next: Read `Behavior` in `kubectl describe hpa shop`.
+  grows/stays:
+    expected: an HPA that also removes replicas after noon
+    happened: When a test ended the load, `shop` kept five replicas, even without a stabilization window.
+    next: Read the HPA's `behavior` in `shop.yaml`.
 phrases:
   other-target: another metric or another target
 facts:

@@ -29,9 +29,9 @@ messages:
     happened: The database password can be read from the image.
     next: Which instruction in `docker history registry.workbook.example/ferry:1.0` added `notes.txt`?
   contents/other:
-    expected: no other file from this directory is served
+    expected: no other file from this directory in any layer
     observed: the Dockerfile is in the image
-    happened: The site would serve your `Dockerfile` too.
+    happened: The image contains your `Dockerfile` too.
     next: Compare the source in your COPY line with `ls -a`.
 hints:
   - Both lines of the Dockerfile have to change. The task names a base that already has the right user and port.

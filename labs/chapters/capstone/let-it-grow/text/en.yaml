@@ -22,6 +22,10 @@ messages:
     expected: more than 2 replicas after 40 seconds of load
     happened: After 40 s of load, the site had not grown beyond two replicas.
     next: Read TARGETS in `kubectl get hpa`, and the conditions in `kubectl describe hpa`.
+  storm/stays:
+    expected: the site shrinks again after a storm
+    happened: In a test, the site kept four idle replicas, even without a stabilization window.
+    next: Read Metrics and Behavior in `kubectl describe hpa`, and `behavior` in `autoscaler.yaml`.
   limit:
     expected: a memory limit on the container
     happened: The container can use as much memory as it likes.

@@ -4,7 +4,7 @@ steps:
     The Pods serve on port 8080. Complete `network.yaml` so that this request reaches them through a Gateway (or Ingress) of the class `workbook`, and the Service's port 80.
 
     `curl -H 'Host: ferry.example' 203.0.113.10`
-  release: A release replaces the Pods while passengers use the Service `ferry` on port 80. Make it finish within 50 seconds and lose no request, although kube-proxy runs up to three seconds behind.
+  release: A release replaces the Pods while passengers use the Service `ferry` on port 80. Make it finish within 50 seconds, use only Pods that respond, and lose no request, although kube-proxy runs up to three seconds behind.
 checks:
   running: { title: Two replicas run and are up to date }
   reachable: { title: The timetable is served at ferry.example }
@@ -16,7 +16,7 @@ story:
 messages:
   running:
     expected: 2/2 replicas, both up to date
-    happened: "`ferry` did not end up with two ready, up-to-date replicas."
+    happened: The site did not end up with one Deployment of two ready, up-to-date replicas.
     next: Run `kubectl get pods`, and read the events of one that is not ready.
   reachable:
     expected: the timetable
@@ -28,9 +28,9 @@ messages:
     next: Do requests fail all the time, when a Pod starts, or when one stops?
   release/probe:
     expected: Pods get traffic only once the server responds
-    observed: they count as ready as soon as they start
+    observed: a Pod without a server counted as ready
     happened: A new Pod could get requests before its server responds.
-    next: Look for a line named Readiness in `kubectl describe deployment ferry`.
+    next: Look for a line named Readiness in `kubectl describe deployments`. What does it test?
 facts:
   secret: The Pods have no credentials for the registry.
   probe: The Pods of `ferry` have no readiness probe.

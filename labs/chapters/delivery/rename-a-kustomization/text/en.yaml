@@ -33,6 +33,11 @@ messages:
     expected: "`prune: true` in the Kustomization library"
     happened: "`library` does not prune."
     next: Only the old Kustomization needs to stop pruning.
+  prunes/kept:
+    expected: an object that is removed from Git leaves the cluster
+    observed: it stayed
+    happened: A test added a ConfigMap to Git and removed it again, but it stayed in the cluster.
+    next: Read `cluster/library.yaml`. What does the Kustomization add to every object that it applies?
   data:
     expected: /loans/open.txt still lists Bo's loan
     happened: Bo's loan can no longer be read from `/loans/open.txt`.

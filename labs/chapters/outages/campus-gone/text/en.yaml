@@ -16,6 +16,10 @@ messages:
     expected: a ready Deployment `campus` and its Service
     happened: The site `campus` is still down.
     next: Read the status of the namespace `prod`, and the YAML of any Pod that is left in it.
+  serves/service:
+    expected: a response from the Service `campus` on port 8080
+    happened: The site's Pod is ready, but a request to its Service failed.
+    next: Compare `kubectl describe service campus -n prod` with `prod.yaml`.
   serves/forced:
     expected: a ready Deployment `campus` and its Service
     observed: the namespace is new, but the site has no Pod
