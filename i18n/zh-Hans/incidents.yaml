@@ -6360,7 +6360,7 @@ subject-causes/244-tcp-liveness/diagnosis.2:
   source: qk2yr2
   linted: kvvpdu
   text: 服务进程对任何请求都不响应，可见它卡死了。
-subject-causes/244-tcp-liveness/diagnosis.3:
+subject-causes/244-tcp-liveness/diagnosis.4:
   source: fwn2wa
   linted: 98tlv5
   text: 存活探针只是建立一次连接。

@@ -23,70 +23,14 @@ meta.description:
   source: ktrp8b
   linted: rmkdg2
   text: 客户端向运行在两个节点上的网站发送请求，期间网站更新、节点排空或节点断电。清单越完善，丢失的请求越少。
-(top)/explorable1.controls.event.label:
-  source: t7o0yu
-  linted: 49022m
-  text: 场景
-(top)/explorable1.controls.event.options.0.label:
-  source: 4crr2j
-  linted: 8whvv1
-  text: 发布
-(top)/explorable1.controls.event.options.1.label:
-  source: gmmkf9
-  linted: 9f5rh3
-  text: 排空
-(top)/explorable1.controls.event.options.2.label:
-  source: t5eflz
-  linted: 3zleox
-  text: 节点故障
-(top)/explorable1.controls.level.label:
-  source: 9l2ywz
-  linted: jy9rhc
-  text: 清单
-(top)/explorable1.controls.level.options.0.label:
-  source: xmafgc
-  linted: m1mncv
-  text: 最简
-(top)/explorable1.controls.level.options.1.label:
-  source: v5asn2
-  linted: z0cz47
-  text: + 探针、preStop
-(top)/explorable1.controls.level.options.2.label:
-  source: kzf8o0
-  linted: nq6uis
-  text: + 分散、干扰预算
 (top)/explorable1.pictures.0.marks.0.label:
   source: 8ozs02
   linted: l1s45r
   text: 发布 v2
-(top)/explorable1.pictures.0.marks.1.label:
-  source: 6618jg
-  linted: 3kb1d8
-  text: 排空 worker-1
-(top)/explorable1.pictures.0.marks.2.label:
-  source: kysstx
-  linted: 1gn1ne
-  text: worker-1 宕机
 (top)/explorable1.results.0.text:
   source: pdk9zy
   linted: nhu9rf
   text: '**没有丢失请求**。每时每刻都有就绪的 Pod 在提供服务。'
-(top)/explorable1.results.1.text:
-  source: kf1i4p
-  linted: zrnlmj
-  text: '**网站在一分钟内恢复**。发现故障之前，发往宕机节点上那个 Pod 的请求都会丢失。'
-(top)/explorable1.results.2.text:
-  source: w8nzu8
-  linted: 2tbm64
-  text: '**网站无法访问**。两个副本都在故障节点上，重建要等好几分钟。'
-(top)/explorable1.results.3.text:
-  source: fcm2pu
-  linted: eddjto
-  text: '**服务短暂中断**。两个副本在同一个节点上，又没有干扰预算阻止它们同时下线。'
-(top)/explorable1.results.4.text:
-  source: na7yxd
-  linted: 1wxf2t
-  text: '**有请求失败**。没有就绪探针，新 Pod 还不能提供服务就收到了流量。'
 release-it:
   source: h6dean
   linted: kkiqih
@@ -110,42 +54,6 @@ release-it:
     :::info[模拟说明]
     模拟器运行不了轮渡网站的代码，也运行不了你的，所以由占位程序代为响应。注解[描述了它的行为](../guide/own-images.md#describe-an-image)：每个请求消耗 50 毫秒的 CPU 时间。
     :::
-release-it/figure1.caption:
-  source: agk5pb
-  linted: deff8g
-  text: 每个箭头都是一处必须对得上的名称或标签。
-release-it/figure1.alt:
-  source: 0ymuxr
-  linted: zf90qk
-  text: Ingress 指向 Service，Service 选中 Pod。HPA 伸缩 Deployment，Deployment 创建 Pod。Pod 读取 ConfigMap。
-release-it/figure1.boxes.ingress.label:
-  source: w0o9kw
-  linted: arojxv
-  text: Ingress
-release-it/figure1.boxes.hpa.note:
-  source: lj4oap
-  linted: 8miahm
-  text: 2 到 6 个副本
-release-it/figure1.boxes.service.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
-release-it/figure1.boxes.service.note:
-  source: j3iwv4
-  linted: l1m747
-  text: 80 端口
-release-it/figure1.boxes.deployment.label:
-  source: ie301g
-  linted: tcwml0
-  text: Deployment
-release-it/figure1.boxes.pods.label:
-  source: gs85zb
-  linted: uag1fv
-  text: Pod
-release-it/figure1.boxes.pods.note:
-  source: kucdco
-  linted: y29e99
-  text: 8080 端口
 let-it-grow:
   source: 1xefqs
   linted: su3y8x
@@ -161,6 +69,38 @@ let-it-grow:
     每次耗费 50 毫秒，共需 `200m`。按每个 Pod `60m` 算，三个还不够，所以 HPA 运行了四个。如果没有设置 CPU 资源请求，它就算不出百分比，只能显示 `<unknown>`。在真实集群上，它还需要 metrics-server 这个附加组件。
 
     Pod 的数量现在归 HPA 管，所以 Deployment 不写 `replicas`。要是写了 `replicas: 2`，在暴风雨中发布一次，副本数就会退回两个。
+lose-a-node:
+  source: 7qncv7
+  linted: djmpc5
+  text: |-
+    ## 我们的清单暴露了哪些问题
+
+    五项演练，`ferry.yaml` 通过了三项。它的弱点是，两个 Pod 完全可能落在同一个节点上。这个节点一断电，网站就要中断大约六分钟，因为 Kubernetes 要等这么久才重建它们。所以补丁加了一条规则，把 Pod 分散到不同节点。
+
+    排空和断电不同，它会事先征求同意，**PodDisruptionBudget**（Pod 干扰预算）可以让它等一等。补丁加的预算是 `maxUnavailable: 1`，这样 Pod 每次只走一个。如果写成 `minAvailable: 2`，只要 HPA 缩到两个副本，排空就会卡住。
+
+    即便如此，在 Kubernetes [发现故障](./failure-detection.mdx)之前，仍有部分请求会发往宕机的节点。这靠清单解决不了，所以客户端要设置较短的超时并重试。
+lose-a-node/explorable1.pictures.0.marks.0.label:
+  source: 6618jg
+  linted: 3kb1d8
+  text: 排空 worker-1
+lose-a-node/explorable1.pictures.0.marks.1.label:
+  source: kysstx
+  linted: 1gn1ne
+  text: worker-1 宕机
+drill:
+  source: fh1dw9
+  linted: 3160lq
+  text: |-
+    ## 演练你自己的服务
+
+    数值填得对不对，检查表看不出来，**演练**却可以：它让你的清单经历发布、排空、节点故障和启动变慢，再统计丢了多少请求。演练在浏览器里运行，不会上传任何内容。
+
+    1. 复制你的 Deployment 和它的 Service，其他对象也可以带上，用 `---` 隔开。还没有的话，就复制 `ferry.yaml`。
+    2. **[打开演练页面](/drill/)**，点击“**粘贴 YAML**”，粘贴后点击“**开始演练**”。
+    3. 填上你的应用启动需要多少秒。
+
+    每项失败都会给出原因，如果有安全的改法，还会附上演练验证过的补丁。在终端里，[`workbook drill deploy/`](../guide/drill.md) 也能做同样的事。想预演你自己的暴风雨，就给 Pod 加上前面那条描述行为的注解，再提交到[练习场](/playground/)。
 checklist:
   source: 46q4vw
   linted: xc34pw
@@ -182,30 +122,6 @@ checklist:
     - 镜像用数字 ID [指定了 root 以外的用户](./pod-security.mdx#restrict-the-container-security-contexts)。`runAsNonRoot: true` 只负责检查，不满足就拒绝启动容器。
     - 容器[没有用不到的写权限和 API 令牌](./pod-security.mdx#read-only)。
     - Ingress 配有 [HTTPS 证书](./ingress-l7.mdx#the-ingress-and-its-controller)，[NetworkPolicy](./isolation.mdx) 挡住其他调用方，请求失败时有[告警](./monitoring.mdx)通知你。
-drill:
-  source: fh1dw9
-  linted: 3160lq
-  text: |-
-    ## 演练你自己的服务
-
-    数值填得对不对，检查表看不出来，**演练**却可以：它让你的清单经历发布、排空、节点故障和启动变慢，再统计丢了多少请求。演练在浏览器里运行，不会上传任何内容。
-
-    1. 复制你的 Deployment 和它的 Service，其他对象也可以带上，用 `---` 隔开。还没有的话，就复制 `ferry.yaml`。
-    2. **[打开演练页面](/drill/)**，点击“**粘贴 YAML**”，粘贴后点击“**开始演练**”。
-    3. 填上你的应用启动需要多少秒。
-
-    每项失败都会给出原因，如果有安全的改法，还会附上演练验证过的补丁。在终端里，[`workbook drill deploy/`](../guide/drill.md) 也能做同样的事。想预演你自己的暴风雨，就给 Pod 加上前面那条描述行为的注解，再提交到[练习场](/playground/)。
-lose-a-node:
-  source: 7qncv7
-  linted: djmpc5
-  text: |-
-    ## 我们的清单暴露了哪些问题
-
-    五项演练，`ferry.yaml` 通过了三项。它的弱点是，两个 Pod 完全可能落在同一个节点上。这个节点一断电，网站就要中断大约六分钟，因为 Kubernetes 要等这么久才重建它们。所以补丁加了一条规则，把 Pod 分散到不同节点。
-
-    排空和断电不同，它会事先征求同意，**PodDisruptionBudget**（Pod 干扰预算）可以让它等一等。补丁加的预算是 `maxUnavailable: 1`，这样 Pod 每次只走一个。如果写成 `minAvailable: 2`，只要 HPA 缩到两个副本，排空就会卡住。
-
-    即便如此，在 Kubernetes [发现故障](./failure-detection.mdx)之前，仍有部分请求会发往宕机的节点。这靠清单解决不了，所以客户端要设置较短的超时并重试。
 troubleshooting:
   source: tl6dit
   linted: 5ftj2t

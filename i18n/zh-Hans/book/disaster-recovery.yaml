@@ -70,46 +70,30 @@ place-the-etcd-members:
     课程笔记把这种布局称为“两地三中心”，包括生产中心、同城灾备中心和异地灾备中心（000-18）。笔记预告了 Kubernetes 如何与之对应，却没有下文，所以本章是重新整理的（000-19）。笔记依靠的是 etcd 的“高可用、强一致性”，但这只能保障集群状态，保障不了应用数据（000-20）。split brain 即“脑裂”，snapshot 即“快照”。
 
     :::
-place-the-etcd-members/figure1.caption:
-  source: igjyyc
-  linted: jrjpit
-  text: 同城灾备中心防的是一栋楼遭灾，异地灾备中心防的是整座城市遭灾。
-place-the-etcd-members/figure1.alt:
-  source: q5ltpu
-  linted: p3yy3w
-  text: 生产中心把数据同步复制到同城的灾备中心，异步复制到另一座城市的灾备中心。
-place-the-etcd-members/figure1.boxes.production.label:
+place-the-etcd-members/explorable1.controls.down.label:
+  source: hpvqn4
+  linted: cr5xf2
+  text: 中心 2 宕机
+place-the-etcd-members/explorable1.pictures.0.cities.0.label:
+  source: a6m70s
+  linted: bzwe4o
+  text: 城市 A
+place-the-etcd-members/explorable1.pictures.0.cities.0.sites.0.label:
   source: td1tmr
   linted: p3k0bp
   text: 中心 1
-place-the-etcd-members/figure1.boxes.production.note:
-  source: dudx6t
-  linted: 5e8r01
-  text: 生产，城市 A
-place-the-etcd-members/figure1.boxes.near.label:
+place-the-etcd-members/explorable1.pictures.0.cities.0.sites.1.label:
   source: od16o5
   linted: 6m37ew
   text: 中心 2
-place-the-etcd-members/figure1.boxes.near.note:
-  source: 0tevxp
-  linted: zb3ibh
-  text: 灾备，城市 A
-place-the-etcd-members/figure1.boxes.far.label:
+place-the-etcd-members/explorable1.pictures.0.cities.1.label:
+  source: mijigw
+  linted: aubi3k
+  text: 城市 B
+place-the-etcd-members/explorable1.pictures.0.cities.1.sites.0.label:
   source: vhm91t
   linted: 4fewr0
   text: 中心 3
-place-the-etcd-members/figure1.boxes.far.note:
-  source: t49fza
-  linted: p352w0
-  text: 灾备，城市 B
-place-the-etcd-members/figure1.arrows.0.step:
-  source: 8u1rua
-  linted: 6bogxp
-  text: 同步复制：灾备中心也收到之后，才确认写入。
-place-the-etcd-members/figure1.arrows.1.step:
-  source: 0kugs9
-  linted: rmddsw
-  text: 异步复制：每次写入都稍晚一些才到达灾备中心。
 stretched-cluster:
   source: nko1bv
   linted: 30zqmz
@@ -125,98 +109,6 @@ stretched-cluster:
     通常不用，因为同城的四个成员自己就能构成多数派。只有同城的一个中心宕机（000-24），或者异地成员当上了领导者，每次写入才要跑这一趟远路。但这样的速度是有代价的：多数派全在这一座城市。
 
     [[2]]
-stretched-cluster/explorable1.title:
-  source: 6mg9ll
-  linted: smuq6w
-  text: 什么时候需要异地的成员
-stretched-cluster/explorable1.caption:
-  source: vrzzah
-  linted: kxvzqw
-  text: '`etcd-5` 在另一座城市。看客户端什么时候收到 OK，再停掉中心 2。'
-stretched-cluster/explorable1.alt:
-  source: j9r0ku
-  linted: c0foy1
-  text: 平时，异地的成员还没收到，同城的成员就已确认了写入。其中两个宕机后，写入就得等异地的成员。
-stretched-cluster/explorable1.controls.down.label:
-  source: hpvqn4
-  linted: cr5xf2
-  text: 中心 2 宕机
-stretched-cluster/explorable1.results.0.text:
-  source: l1imqh
-  linted: d3joif
-  text: '**在同城就确认了**。`etcd-5` 稍后会追上来。'
-stretched-cluster/explorable1.results.1.text:
-  source: nkbhel
-  linted: vqkvgg
-  text: '**确认了，但要等一趟远程往返**。现在多数派离不开 `etcd-5`。'
-stretched-cluster/explorable2.title:
-  source: 4o73e6
-  linted: p6sppo
-  text: 集群能扛住哪种灾难？
-stretched-cluster/explorable2.caption:
-  source: umla19
-  linted: 4myg21
-  text: 点击城市，让它遭灾。哪种布局能扛住所有灾难？
-stretched-cluster/explorable2.alt:
-  source: xbz3b1
-  linted: nes4h8
-  text: 五个 etcd 成员分布在三个数据中心，图中显示各成员是在运行还是已宕机，以及一次写入的结果。至少剩下三个成员，写入才能成功。
-stretched-cluster/explorable2.controls.layout.label:
-  source: rp25zo
-  linted: o8ewzy
-  text: 各中心的成员数
-stretched-cluster/explorable2.controls.disaster.label:
-  source: a5gb30
-  linted: e3g9ng
-  text: 失去
-stretched-cluster/explorable2.controls.disaster.options.0.label:
-  source: td1tmr
-  linted: p3k0bp
-  text: 中心 1
-stretched-cluster/explorable2.controls.disaster.options.1.label:
-  source: a6m70s
-  linted: bzwe4o
-  text: 城市 A
-stretched-cluster/explorable2.controls.disaster.options.2.label:
-  source: mijigw
-  linted: aubi3k
-  text: 城市 B
-stretched-cluster/explorable2.pictures.0.cities.0.label:
-  source: a6m70s
-  linted: bzwe4o
-  text: 城市 A
-stretched-cluster/explorable2.pictures.0.cities.0.sites.0.label:
-  source: td1tmr
-  linted: p3k0bp
-  text: 中心 1
-stretched-cluster/explorable2.pictures.0.cities.0.sites.1.label:
-  source: od16o5
-  linted: 6m37ew
-  text: 中心 2
-stretched-cluster/explorable2.pictures.0.cities.1.label:
-  source: mijigw
-  linted: aubi3k
-  text: 城市 B
-stretched-cluster/explorable2.pictures.0.cities.1.sites.0.label:
-  source: vhm91t
-  linted: 4fewr0
-  text: 中心 3
-stretched-cluster/explorable2.results.0.text:
-  source: 1f71ck
-  linted: npamu9
-  text: '**仍然可以写入**，因为多数派在城市 B。再试试失去城市 B 会怎样。'
-stretched-cluster/explorable2.results.1.text:
-  source: 6kvzc7
-  linted: y5pg39
-  text: '**仍然可以写入**。剩下的成员依然构成多数派。'
-stretched-cluster/explorable2.results.2.text:
-  source: p7jx45
-  linted: h1ystr
-  text: '**集群不再接受写入**。只有两个站点时，多数派就落在其中一个站点上。'
-stretched-cluster/explorable2.results.3.text:
-  source: 09abzu
-  linted: 8yex0z
-  text: '**失去了多数派**。无论怎样分配成员，多数派总在某一个城市，一旦失去这个城市，所有写入都会停止。'
 fail-over-to-another-city:
   source: c0n4mq
   linted: vj0ob5
@@ -228,6 +120,70 @@ fail-over-to-another-city:
     **对象**。把同样的清单提交到两个集群，并暂停备用集群的定时任务，否则任务会执行两遍。用 `kubectl get -o yaml` 导出只是下策：导出的文件里有未加密的 Secret，还有到了别的集群可能无效的值，比如 Service 的 `clusterIP`。
 
     **数据**。顾客的订单不在任何 Kubernetes 对象里（000-20），所以 etcd 的复制帮不上忙。数据库得自己复制：从接受写入的**主库**（primary），复制到另一座城市只读的**从库**（replica）。
+fail-over-to-another-city/explorable1.title:
+  source: 4o73e6
+  linted: p6sppo
+  text: 集群能扛住哪种灾难？
+fail-over-to-another-city/explorable1.alt:
+  source: xbz3b1
+  linted: nes4h8
+  text: 五个 etcd 成员分布在三个数据中心，图中显示各成员是在运行还是已宕机，以及一次写入的结果。至少剩下三个成员，写入才能成功。
+fail-over-to-another-city/explorable1.controls.layout.label:
+  source: rp25zo
+  linted: o8ewzy
+  text: 各中心的成员数
+fail-over-to-another-city/explorable1.controls.disaster.label:
+  source: a5gb30
+  linted: e3g9ng
+  text: 失去
+fail-over-to-another-city/explorable1.controls.disaster.options.0.label:
+  source: td1tmr
+  linted: p3k0bp
+  text: 中心 1
+fail-over-to-another-city/explorable1.controls.disaster.options.1.label:
+  source: a6m70s
+  linted: bzwe4o
+  text: 城市 A
+fail-over-to-another-city/explorable1.controls.disaster.options.2.label:
+  source: mijigw
+  linted: aubi3k
+  text: 城市 B
+fail-over-to-another-city/explorable1.pictures.0.cities.0.label:
+  source: a6m70s
+  linted: bzwe4o
+  text: 城市 A
+fail-over-to-another-city/explorable1.pictures.0.cities.0.sites.0.label:
+  source: td1tmr
+  linted: p3k0bp
+  text: 中心 1
+fail-over-to-another-city/explorable1.pictures.0.cities.0.sites.1.label:
+  source: od16o5
+  linted: 6m37ew
+  text: 中心 2
+fail-over-to-another-city/explorable1.pictures.0.cities.1.label:
+  source: mijigw
+  linted: aubi3k
+  text: 城市 B
+fail-over-to-another-city/explorable1.pictures.0.cities.1.sites.0.label:
+  source: vhm91t
+  linted: 4fewr0
+  text: 中心 3
+fail-over-to-another-city/explorable1.results.0.text:
+  source: 1f71ck
+  linted: npamu9
+  text: '**仍然可以写入**，因为多数派在城市 B。再试试失去城市 B 会怎样。'
+fail-over-to-another-city/explorable1.results.1.text:
+  source: 6kvzc7
+  linted: y5pg39
+  text: '**仍然可以写入**。剩下的成员依然构成多数派。'
+fail-over-to-another-city/explorable1.results.2.text:
+  source: p7jx45
+  linted: h1ystr
+  text: '**集群不再接受写入**。只有两个站点时，多数派就落在其中一个站点上。'
+fail-over-to-another-city/explorable1.results.3.text:
+  source: 09abzu
+  linted: 8yex0z
+  text: '**失去了多数派**。无论怎样分配成员，多数派总在某一个城市，一旦失去这个城市，所有写入都会停止。'
 failover:
   source: 6lvnqn
   linted: qf8g9g
@@ -263,14 +219,14 @@ failover/explorable1.controls.fenced.label:
   source: vfomvj
   linted: sd6uzp
   text: 先强制隔离城市 A
-failover/explorable1.pictures.0.trials.0.label:
-  source: 5s3phf
-  linted: 0w0bly
-  text: 在城市 B 下单
-failover/explorable1.pictures.0.trials.1.label:
-  source: e24438
-  linted: gchwd2
-  text: 在城市 A 下单
+failover/explorable1.pictures.0.rows.0.label:
+  source: a6m70s
+  linted: bzwe4o
+  text: 城市 A
+failover/explorable1.pictures.0.rows.1.label:
+  source: mijigw
+  linted: aubi3k
+  text: 城市 B
 failover/explorable1.results.0.text:
   source: 6b7fa2
   linted: 24pr0k
@@ -279,6 +235,13 @@ failover/explorable1.results.1.text:
   source: t0u7po
   linted: eacs89
   text: '**只有一个主库**。在你把城市 A 的数据库改成从库之前，那边一直保持关闭。'
+restore-a-backup:
+  source: irvwl7
+  linted: 25j0hp
+  text: |-
+    ## 生产环境：所有副本都错了，还有备份
+
+    有一种灾难根本不需要起火。脚本删掉价目表后，三个中心很快就一致认定它没了。只有备份才能挽回。每个数据库都需要自己的备份，集群也一样。
 rpo-and-rto:
   source: wa88pb
   linted: rwkk3w
@@ -290,53 +253,6 @@ rpo-and-rto:
     [[1]]
 
     复制延迟越小，丢失的数据就越少。要缩短中断时间，就把这些步骤自动化，并调低 TTL。
-rpo-and-rto/figure1.caption:
-  source: g9chhg
-  linted: ez5ka4
-  text: 数据丢失从灾难发生时往前算，受 RPO 约束；服务中断往后算，受 RTO 约束。这里两者分别是 1 分钟和 6 + 5 = 11 分钟。
-rpo-and-rto/figure1.alt:
-  source: 820q1m
-  linted: 2jefby
-  text: 灾难发生在第 1 分钟，此前一分钟内的写入丢失。强制隔离、提升和切换到第 7 分钟完成，缓存的 DNS 响应则持续到第 12 分钟。
-rpo-and-rto/figure1.unit:
-  source: ximrdm
-  linted: wuvgzs
-  text: 分钟
-rpo-and-rto/figure1.rows.0.label:
-  source: oq6inc
-  linted: 9p6eng
-  text: 事件
-rpo-and-rto/figure1.rows.0.marks.0.step:
-  source: 1w91qo
-  linted: 5ytiff
-  text: 整个城市发生故障，最后一分钟的写入还没来得及复制。
-rpo-and-rto/figure1.rows.0.marks.1.step:
-  source: dvn5qu
-  linted: 6am354
-  text: 域名指向另一个城市。
-rpo-and-rto/figure1.rows.0.marks.2.step:
-  source: wui6yk
-  linted: eq3v0o
-  text: 最后一份缓存的响应过期。
-rpo-and-rto/figure1.rows.1.label:
-  source: 44bw84
-  linted: hk08mr
-  text: 数据丢失
-rpo-and-rto/figure1.rows.2.label:
-  source: dek2gr
-  linted: 7rvuzy
-  text: 服务中断
-rpo-and-rto/figure1.rows.2.spans.0.label:
-  source: qk2jy5
-  linted: q1dqxv
-  text: 三个步骤
-restore-a-backup:
-  source: irvwl7
-  linted: 25j0hp
-  text: |-
-    ## 生产环境：所有副本都错了，还有备份
-
-    有一种灾难根本不需要起火。脚本删掉价目表后，三个中心很快就一致认定它没了。只有备份才能挽回。每个数据库都需要自己的备份，集群也一样。
 back-up:
   source: 2ggdkq
   linted: n8zl0q

@@ -74,50 +74,6 @@ when-kube-proxy-stops:
     如果 Pod 不断崩溃，日志里会写明原因。如果某个节点上根本没有这个 Pod，就对比 DaemonSet 的节点选择器和节点的标签。无论哪种情况，你只需修好 kube-proxy，规则由它来修：
 
     [[6]]
-when-kube-proxy-stops/figure1.caption:
-  source: g26kvf
-  linted: 3dbqqz
-  text: kube-proxy 只负责配置内核，数据包本身并不经过它。
-when-kube-proxy-stops/figure1.alt:
-  source: plgqzn
-  linted: 9nxjsw
-  text: kube-proxy 监听 API 服务器，并把规则写入内核。客户端 Pod 的数据包经内核直接到达服务端 Pod。
-when-kube-proxy-stops/figure1.boxes.api.label:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-when-kube-proxy-stops/figure1.boxes.client.label:
-  source: urb26k
-  linted: st26zs
-  text: 客户端 Pod
-when-kube-proxy-stops/figure1.boxes.kernel.label:
-  source: pdb6h1
-  linted: jjb0xt
-  text: 内核
-when-kube-proxy-stops/figure1.boxes.kernel.note:
-  source: blv6s3
-  linted: mp1vgw
-  text: 规则
-when-kube-proxy-stops/figure1.boxes.server.label:
-  source: 7f66yw
-  linted: suvj15
-  text: 服务端 Pod
-when-kube-proxy-stops/figure1.arrows.0.step:
-  source: 8yytcg
-  linted: 20h1cn
-  text: kube-proxy 监听 Service 和 EndpointSlice。
-when-kube-proxy-stops/figure1.arrows.1.step:
-  source: tbv4rn
-  linted: t659io
-  text: 它为每个 Service 写入规则。
-when-kube-proxy-stops/figure1.arrows.2.step:
-  source: nndmnk
-  linted: mq3ylq
-  text: 客户端连接 ClusterIP。
-when-kube-proxy-stops/figure1.arrows.3.step:
-  source: kb13b6
-  linted: 4m90n1
-  text: 内核改写目的地址，并转发数据包。
 when-kube-proxy-stops/explorable1.title:
   source: aayfsc
   linted: 754fkd
@@ -146,22 +102,6 @@ when-kube-proxy-stops/explorable1.controls.step.options.2.label:
   source: eqpgtc
   linted: ms9nat
   text: kube-proxy 恢复
-when-kube-proxy-stops/explorable1.pictures.0.aliases.0.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
-when-kube-proxy-stops/explorable1.pictures.0.signs.0.label:
-  source: fcvcu6
-  linted: ww607s
-  text: kube-proxy 已停止
-when-kube-proxy-stops/explorable1.pictures.0.signs.1.label:
-  source: 3wapsm
-  linted: q5e47x
-  text: kube-proxy 运行中
-when-kube-proxy-stops/explorable1.pictures.0.tables.0.label:
-  source: vhmllu
-  linted: q44zn5
-  text: 内核中的规则
 when-kube-proxy-stops/explorable1.results.0.text:
   source: 4w70hr
   linted: 5ge11v
@@ -227,50 +167,6 @@ more-than-one-backend/explorable1.results.2.text:
   source: x0yc5r
   linted: c77b5l
   text: '**每个 Pod 的机会相同**。剩下的三分之二取一半是三分之一，最后余下的也是三分之一。'
-more-than-one-backend/figure1.caption:
-  source: zclmu9
-  linted: dqov4c
-  text: 越靠后的规则，从剩余连接中分走的比例越大，所以 300 条连接中，每个 Pod 大约分到 100 条。
-more-than-one-backend/figure1.alt:
-  source: lhrq3k
-  linted: bi2qhd
-  text: 第一条规则分走 300 条连接的三分之一，第二条分走剩余 200 条的一半，最后一条接下剩余的全部 100 条。
-more-than-one-backend/figure1.boxes.r1.label:
-  source: exxxmk
-  linted: 9v0kau
-  text: 规则 1
-more-than-one-backend/figure1.boxes.r1.note:
-  source: s8cyzw
-  linted: kk3udj
-  text: 300 的 1/3
-more-than-one-backend/figure1.boxes.r2.label:
-  source: dj6qis
-  linted: j1idx0
-  text: 规则 2
-more-than-one-backend/figure1.boxes.r2.note:
-  source: tsrh0o
-  linted: v3klbc
-  text: 200 的 1/2
-more-than-one-backend/figure1.boxes.r3.label:
-  source: co173z
-  linted: avtv29
-  text: 规则 3
-more-than-one-backend/figure1.boxes.r3.note:
-  source: 9v4qmi
-  linted: poh7jr
-  text: 全部 100
-more-than-one-backend/figure1.boxes.p1.label:
-  source: mw23ms
-  linted: kv3yu2
-  text: pod-a
-more-than-one-backend/figure1.boxes.p2.label:
-  source: 8ttdnu
-  linted: wn5fwo
-  text: pod-b
-more-than-one-backend/figure1.boxes.p3.label:
-  source: 7sml4t
-  linted: 0iyys3
-  text: pod-c
 iptables-mode-a-list-of-rules:
   source: ds9mh3
   linted: 3mn6ff
@@ -337,30 +233,6 @@ ipvs-mode:
     不过这里有个难处。netfilter 在五个位置起作用，这些位置叫作**钩子**（hook）（003-192）：除了 [`PREROUTING`、`OUTPUT` 和 `POSTROUTING`](./packet.mdx#netfilter)，还有处理过路包的 `FORWARD`，以及处理发给本节点的包的 `INPUT`。IPVS 守在 `INPUT`，所以 kube-proxy 必须把每个 ClusterIP 都变成节点自己的地址，配置在名为 `kube-ipvs0` 的 dummy 接口上（003-90）。
 
     此外，IPVS 仍要靠 iptables 做地址伪装和过滤，两者混用，维护起来很困难。所以该模式从 Kubernetes 1.35 起已弃用，计划在 1.40 默认关闭，在 1.43 移除（003-91）。
-ipvs-mode/explorable1.title:
-  source: pzbw7u
-  linted: 95tlxi
-  text: 随机，还是轮流
-ipvs-mode/explorable1.caption:
-  source: lf2emr
-  linted: wmpqtm
-  text: 从一个节点发起十二条连接，比较各 Pod 分到多少。
-ipvs-mode/explorable1.alt:
-  source: 7nz4me
-  linted: 8016f8
-  text: IPVS 轮流分配，三个 Pod 各得四条连接。iptables 随机选择，各 Pod 分到的数量不等。
-ipvs-mode/explorable1.controls.mode.label:
-  source: 3evmz1
-  linted: 3meehp
-  text: 模式
-ipvs-mode/explorable1.results.0.text:
-  source: 9fk7vm
-  linted: j1y5ha
-  text: '**每个 Pod 分到 <<most>> 条**，因为它们轮流接收。每个节点只统计自己的连接。'
-ipvs-mode/explorable1.results.1.text:
-  source: 5nlq2n
-  linted: mgy40w
-  text: '**一个 Pod 分到 <<most>> 条，另一个只有 <<fewest>> 条**。连接足够多，随机分配才会趋于均匀。'
 choosing-a-mode:
   source: ip8sqj
   linted: jdt2ls
@@ -404,34 +276,6 @@ when-a-pod-calls-itself:
     [[1]]
 
     因此，kube-proxy 为每个 Pod 再加一条规则，给来自这个 Pod 自己的包打上标记，以便做[地址伪装](./packet.mdx#snat)。这样，Pod 看到的调用方是节点，回包也就发给节点，再由节点还原两个地址（003-83、003-102）。Pod 的日志里会出现 `10.244.0.1` 这种不属于任何 Pod 的调用方，原因就在这里。
-when-a-pod-calls-itself/explorable1.title:
-  source: u68mjb
-  linted: 7ter4r
-  text: Pod 访问自己所属的 Service
-when-a-pod-calls-itself/explorable1.caption:
-  source: 67lhpl
-  linted: hw7wea
-  text: 先看请求的两个地址，再让节点把源地址也换掉。
-when-a-pod-calls-itself/explorable1.alt:
-  source: phjr0g
-  linted: ndmqy6
-  text: 数据包回到发出它的 Pod，源地址正是这个 Pod 自己，于是被丢弃。源地址换成节点后，Pod 就会接收它，回包也经节点返回。
-when-a-pod-calls-itself/explorable1.controls.masquerade.label:
-  source: yo8ngf
-  linted: e6xzq3
-  text: 同时替换源地址
-when-a-pod-calls-itself/explorable1.pictures.0.aliases.0.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
-when-a-pod-calls-itself/explorable1.results.0.text:
-  source: 34i7jp
-  linted: e3zzio
-  text: '**Pod 丢弃了自己的请求**，因为源地址就是它自己的地址。'
-when-a-pod-calls-itself/explorable1.results.1.text:
-  source: wtvdao
-  linted: 84ablt
-  text: '**访问成功**。请求看起来来自节点，所以回包也发往节点。'
 a-rule-change-does-not-move-a-running-flow:
   source: dg9gmb
   linted: r07ett
@@ -451,46 +295,6 @@ a-rule-change-does-not-move-a-running-flow:
     条件要写得这么具体，不要图省事用 `conntrack -F`，它会把节点上其他所有流的记录一并清空。
 
     [[3]]
-a-rule-change-does-not-move-a-running-flow/explorable1.title:
-  source: hqdzxg
-  linted: 69dh8l
-  text: 规则变了，流却没变
-a-rule-change-does-not-move-a-running-flow/explorable1.caption:
-  source: kzszv9
-  linted: umb6mp
-  text: 规则已经指向 `new`。让客户端的 UDP 包也到达那里。
-a-rule-change-does-not-move-a-running-flow/explorable1.alt:
-  source: p72ano
-  linted: g4g5wa
-  text: 规则指向的是新 Pod，UDP 包却按 conntrack 表项到达旧 Pod。删除表项后，下一个包就按规则转发了。
-a-rule-change-does-not-move-a-running-flow/explorable1.controls.forget.label:
-  source: kwlztf
-  linted: xp9kia
-  text: 删除 conntrack 表项
-a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.aliases.0.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
-a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.tables.0.label:
-  source: vhmllu
-  linted: q44zn5
-  text: 内核中的规则
-a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.tables.1.label:
-  source: q360h9
-  linted: wqvx0r
-  text: conntrack 表项
-a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.tables.1.note:
-  source: pjqgcf
-  linted: ev5b82
-  text: 无
-a-rule-change-does-not-move-a-running-flow/explorable1.results.0.text:
-  source: xrsv2r
-  linted: gvwldc
-  text: '**数据包仍然发往 `old`**。它匹配到了表项，内核就不再查规则。'
-a-rule-change-does-not-move-a-running-flow/explorable1.results.1.text:
-  source: 2lf8zw
-  linted: tzzsra
-  text: '**数据包到达了 `new`**。没有表项，它就算作第一个包，按规则转发。'
 troubleshooting:
   source: yqdo3w
   linted: j2sxhf

@@ -21,42 +21,10 @@ meta.description:
   source: qzwgzl
   linted: 3uvo0j
   text: 读取环境变量的客户端调用了 Service 的旧地址，请求丢失。改用域名后，它调用新地址，到达了 Pod。
-(top)/explorable1.controls.method.label:
-  source: m377hy
-  linted: r5r3um
-  text: 客户端使用
-(top)/explorable1.controls.method.options.0.label:
-  source: n5zxso
-  linted: fhin8o
-  text: 环境变量
-(top)/explorable1.controls.method.options.1.label:
-  source: h51mha
-  linted: 8bouuh
-  text: 域名
-(top)/explorable1.pictures.0.map.3.label:
-  source: uvn5tg
-  linted: r0ygyf
-  text: 路由器
-(top)/explorable1.pictures.0.tables.0.label:
-  source: vwv2ut
-  linted: ov5vgo
-  text: 变量的值
-(top)/explorable1.pictures.0.tables.1.label:
-  source: 11a8wl
-  linted: malg1q
-  text: DNS 的响应
-(top)/explorable1.pictures.0.tables.2.label:
-  source: b84ndi
-  linted: oaz0c3
-  text: Service db
 (top)/explorable1.results.0.text:
   source: n4lc1i
   linted: lnfiju
   text: '**请求丢失了**。它发往旧地址，而节点上没有这个地址的规则。'
-(top)/explorable1.results.1.text:
-  source: fivqn9
-  linted: r7pydo
-  text: '**请求到达了**，因为客户端查询了当前的地址。'
 environment-variables:
   source: ixpya8
   linted: zmb27v
@@ -74,47 +42,6 @@ environment-variables:
     所以应当优先用第二种方式 DNS，它不受这项设置影响。每个 Service 都有域名 `SERVICE.NAMESPACE.svc.cluster.local`，客户端随时可以查询它的地址（003-103、003-106）。[短名称](./packet.mdx#dns)也能用：在同一命名空间里写 `db`，在其他命名空间里写 `db.default`。
 
     [[2]]
-what-a-pod-asks-for:
-  source: 21j9cc
-  linted: 7n6jo4
-  text: |-
-    ## Pod 向哪台服务器查询？dnsPolicy
-
-    改用域名，问题只是换了个地方：客户端得先找到**域名服务器**（name server）。负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取服务器地址。kubelet 为每个新 Pod 写这个文件，填入 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
-
-    通过 `dnsPolicy`，也可以让 Pod 照搬节点自己的设置。但节点的域名服务器根本不知道你的 Service。
-
-    [[1]]
-
-    `Default` 名为默认，其实不是默认值。默认值是 `ClusterFirst`，它也有一个陷阱：设置了 `hostNetwork: true` 的 Pod 仍会得到节点的设置。这样的 Pod 需要 `dnsPolicy: ClusterFirstWithHostNet` 才能找到 Service。
-what-a-pod-asks-for/explorable1.title:
-  source: jhhjzn
-  linted: 5gy2ok
-  text: 同一个问题，两台域名服务器
-what-a-pod-asks-for/explorable1.caption:
-  source: rxsbko
-  linted: eqbrb0
-  text: 客户端查询 `db` 的完整域名。看看两种策略下查询分别发往哪里。
-what-a-pod-asks-for/explorable1.alt:
-  source: p6yz24
-  linted: brlh0f
-  text: 策略为 Default 时，查询发往节点的域名服务器，它不知道这个 Service。策略为 ClusterFirst 时，查询发往 CoreDNS，它知道。
-what-a-pod-asks-for/explorable1.pictures.0.map.3.label:
-  source: uvn5tg
-  linted: r0ygyf
-  text: 路由器
-what-a-pod-asks-for/explorable1.pictures.0.map.4.label:
-  source: cm0e16
-  linted: etnejn
-  text: 节点的 DNS
-what-a-pod-asks-for/explorable1.results.0.text:
-  source: r70lkw
-  linted: 6i1a2a
-  text: '**NXDOMAIN，表示域名不存在**。查询发给了节点的域名服务器。'
-what-a-pod-asks-for/explorable1.results.1.text:
-  source: sf0j42
-  linted: vmgwae
-  text: '**CoreDNS 返回了 ClusterIP**。访问 CoreDNS 和访问其他 Service 没有区别。'
 coredns-and-the-corefile:
   source: tkzfnc
   linted: xtqt61
@@ -132,61 +59,34 @@ coredns-and-the-corefile:
     [[2]]
 
     `.:53` 开始一个配置块，负责 53 端口上的所有域名。其中 `kubernetes` 应答集群的区域，`forward` 指定上游。要把某个区域交给别的服务器，就再加一个块，例如 `example.com:53`，并在里面写它自己的 `forward`。直接用 `kubectl edit` 修改即可，因为 `reload` 会在大约两分钟内让修改生效。
-coredns-and-the-corefile/figure1.caption:
-  source: aftbww
-  linted: dn1eiz
-  text: 集群区域内的域名由 CoreDNS 自己解析，其他域名一律转发出去。
-coredns-and-the-corefile/figure1.alt:
-  source: xqtro2
-  linted: nvop98
-  text: Pod 向 Service kube-dns 发出查询，查询到达某个 CoreDNS Pod。CoreDNS 通过 API 服务器监听 Service，并把其他域名转发给上游服务器。
-coredns-and-the-corefile/figure1.boxes.pod.label:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
-coredns-and-the-corefile/figure1.boxes.service.label:
-  source: q5i9in
-  linted: fr1had
-  text: kube-dns
-coredns-and-the-corefile/figure1.boxes.api.label:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-coredns-and-the-corefile/figure1.boxes.upstream.label:
-  source: yfo36s
-  linted: r84h2v
-  text: 上游
-coredns-and-the-corefile/figure1.boxes.upstream.note:
-  source: zg8y5q
-  linted: lm4caq
-  text: 域名服务器
-coredns-and-the-corefile/figure1.arrows.0.step:
-  source: ojk1lx
-  linted: 2ff873
-  text: 解析器把查询发给 DNS Service。
-coredns-and-the-corefile/figure1.arrows.1.step:
-  source: e7uemp
-  linted: sbsg30
-  text: 节点上的规则选出一个 CoreDNS Pod。
-coredns-and-the-corefile/figure1.arrows.2.step:
-  source: jac5lj
-  linted: w4ycwy
-  text: 集群内的记录通过监听 API 得到。
-coredns-and-the-corefile/figure1.arrows.3.step:
-  source: ecbetr
-  linted: b3xruu
-  text: 其他域名转发给上游。
-the-clusters-zone:
-  source: 6ackj2
-  linted: nnsbaj
+what-a-pod-asks-for:
+  source: 21j9cc
+  linted: 7n6jo4
   text: |-
-    ## 记录：ClusterIP，或各个 Pod
+    ## Pod 向哪台服务器查询？dnsPolicy
 
-    域名究竟代表什么？普通 Service 有一条 **A 记录**（A record），内容是它的 ClusterIP，即使没有 Pod 也是如此（003-74）。[无头 Service](./load-balancing.mdx#choose-the-pods-directly) 没有 ClusterIP，每个就绪的 Pod 在它的域名下各有一条记录（003-107）。把完整域名交给 `dig` 这个工具，两种都能看到：
+    改用域名，问题只是换了个地方：客户端得先找到**域名服务器**（name server）。负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取服务器地址。kubelet 为每个新 Pod 写这个文件，填入 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
+
+    通过 `dnsPolicy`，也可以让 Pod 照搬节点自己的设置。但节点的域名服务器根本不知道你的 Service。
 
     [[1]]
 
-    最后一行是 **SRV 记录**（SRV record），每个有名字的端口都有一条，其中第三个数字就是端口号（003-108、003-202）。Pod 自己的名字没有记录，所以要让别人找到某个 Pod，就得给它配 Service。（这个镜像里的 `dig` 是模拟环境加上的。在真实集群里，要用自带它的镜像。）
+    `Default` 名为默认，其实不是默认值。默认值是 `ClusterFirst`，它也有一个陷阱：设置了 `hostNetwork: true` 的 Pod 仍会得到节点的设置。这样的 Pod 需要 `dnsPolicy: ClusterFirstWithHostNet` 才能找到 Service。
+when-the-address-changes:
+  source: dbqny1
+  linted: 4i1e6p
+  text: |-
+    ## 缓存：旧答案会保留多久
+
+    改用域名，开头那个客户端就没事了吗？前提是它会重新查询。每条记录都有**生存时间**（time to live），这里是 30 秒，客户端可以缓存这么久。但有些运行时和代理只解析一次域名，结果一直用到重启。
+
+    [[1]]
+
+    所以不要删除正在使用的 Service，用 `kubectl apply` 修改它，地址就不会变。
+
+    缓存还能记住某个域名**不**存在，这叫否定响应（denial）。Corefile 里的两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
+
+    [[2]]
 when-lookups-fail:
   source: d5cptf
   linted: ojc3cy
@@ -222,14 +122,6 @@ when-lookups-fail/explorable1.controls.fault.options.0.label:
   source: yfo36s
   linted: r84h2v
   text: 上游
-when-lookups-fail/explorable1.controls.fault.options.2.label:
-  source: w48rmz
-  linted: mlqtfv
-  text: 都可达
-when-lookups-fail/explorable1.pictures.0.signs.0.label:
-  source: h4sik9
-  linted: ug58jf
-  text: 第二跳不通
 when-lookups-fail/explorable1.results.0.text:
   source: c5ku2y
   linted: gmcxgk
@@ -238,10 +130,6 @@ when-lookups-fail/explorable1.results.1.text:
   source: yakymm
   linted: nvlzhz
   text: '**两者都超时**。查询根本没到 CoreDNS。'
-when-lookups-fail/explorable1.results.2.text:
-  source: vezhcq
-  linted: flde1a
-  text: '**两者都能解析**，说明两跳都正常。'
 the-path-to-the-upstream:
   source: 3a038i
   linted: fuaf02
@@ -253,69 +141,17 @@ the-path-to-the-upstream:
     [[1]]
 
     除了防火墙，还要检查 `forward` 后面的地址。许多节点把 `127.0.0.53` 这样的本地辅助程序当作域名服务器，但在 Pod 里，这个地址就是 Pod 自己。于是 CoreDNS 把查询转发给了自己，`loop` 插件发现后就会让 CoreDNS 退出。
-when-the-address-changes:
-  source: dbqny1
-  linted: 4i1e6p
+the-clusters-zone:
+  source: 6ackj2
+  linted: nnsbaj
   text: |-
-    ## 缓存：旧答案会保留多久
+    ## 记录：ClusterIP，或各个 Pod
 
-    改用域名，开头那个客户端就没事了吗？前提是它会重新查询。每条记录都有**生存时间**（time to live），这里是 30 秒，客户端可以缓存这么久。但有些运行时和代理只解析一次域名，结果一直用到重启。
+    域名究竟代表什么？普通 Service 有一条 **A 记录**（A record），内容是它的 ClusterIP，即使没有 Pod 也是如此（003-74）。[无头 Service](./load-balancing.mdx#choose-the-pods-directly) 没有 ClusterIP，每个就绪的 Pod 在它的域名下各有一条记录（003-107）。把完整域名交给 `dig` 这个工具，两种都能看到：
 
     [[1]]
 
-    所以不要删除正在使用的 Service，用 `kubectl apply` 修改它，地址就不会变。
-
-    缓存还能记住某个域名**不**存在，这叫否定响应（denial）。Corefile 里的两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
-
-    [[2]]
-when-the-address-changes/figure1.caption:
-  source: w0qrf2
-  linted: qmr9ez
-  text: Service 在第 20 秒重建，换了新地址。持有旧地址的客户端在下一次查询之前会一直失败；使用缓存时，最坏要等 30 秒。
-when-the-address-changes/figure1.alt:
-  source: 8oofod
-  linted: foxpqh
-  text: 每次连接都查询 DNS 的客户端一直正常。缓存 30 秒的客户端最多失败 30 秒。沿用启动时地址的客户端会一直失败，直到重启。
-when-the-address-changes/figure1.unit:
-  source: 9hlt5c
-  linted: wy0eom
-  text: 秒
-when-the-address-changes/figure1.rows.0.label:
-  source: 298x1k
-  linted: g6ps7b
-  text: 不缓存
-when-the-address-changes/figure1.rows.0.spans.0.label:
-  source: 350lb7
-  linted: u0ed2y
-  text: 正常
-when-the-address-changes/figure1.rows.1.label:
-  source: e9qygb
-  linted: wlh1ki
-  text: 缓存 30 秒
-when-the-address-changes/figure1.rows.1.spans.0.label:
-  source: 350lb7
-  linted: u0ed2y
-  text: 正常
-when-the-address-changes/figure1.rows.1.spans.1.label:
-  source: 9modp1
-  linted: jy7lxj
-  text: 失败
-when-the-address-changes/figure1.rows.1.spans.2.label:
-  source: 350lb7
-  linted: u0ed2y
-  text: 正常
-when-the-address-changes/figure1.rows.2.label:
-  source: d9kmn9
-  linted: vmsrbb
-  text: 启动时读取
-when-the-address-changes/figure1.rows.2.spans.0.label:
-  source: 350lb7
-  linted: u0ed2y
-  text: 正常
-when-the-address-changes/figure1.rows.2.spans.1.label:
-  source: 9modp1
-  linted: jy7lxj
-  text: 失败
+    最后一行是 **SRV 记录**（SRV record），每个有名字的端口都有一条，其中第三个数字就是端口号（003-108、003-202）。Pod 自己的名字没有记录，所以要让别人找到某个 Pod，就得给它配 Service。（这个镜像里的 `dig` 是模拟环境加上的。在真实集群里，要用自带它的镜像。）
 ndots:
   source: nzr4he
   linted: 9ig5i4
@@ -327,38 +163,6 @@ ndots:
     [[1]]
 
     如果没法在域名末尾加点，可以在 Pod 的 `spec` 里用 `dnsConfig: { options: [{ name: ndots, value: "2" }] }` 调低 `ndots`。但要先测试，因为这样一来，Alpine 镜像的解析器遇到 `db.default.svc` 这样的名称就会跳过搜索域列表。大型集群还会运行 **NodeLocal DNSCache**，在 Pod 所在的节点上应答重复的查询。
-ndots/explorable1.title:
-  source: rfyr0e
-  linted: uarxgi
-  text: 解析一个域名要查询几次？
-ndots/explorable1.caption:
-  source: ibhjlw
-  linted: nx145g
-  text: 找出两种办法，只查询一次就解析出 `api.example.com`。
-ndots/explorable1.alt:
-  source: vfz0cv
-  linted: ivcefz
-  text: Pod 向 DNS 服务器逐个发送查询，每次换一个后缀。服务器回答域名不存在，直到某个域名有地址。
-ndots/explorable1.controls.host.label:
-  source: x93ckz
-  linted: hgy38a
-  text: 域名
-ndots/explorable1.results.0.text:
-  source: ovida9
-  linted: twsvvg
-  text: '**查询 <<sent>> 次**。域名中的点少于 <<dots>> 个，所以解析器会先把搜索域列表中的后缀逐个试一遍。'
-ndots/explorable1.results.1.text:
-  source: r06z9k
-  linted: ebbubf
-  text: '**查询两次**。第一个后缀补不出正确的域名，第二个才可以。'
-ndots/explorable1.results.2.text:
-  source: qt5y1u
-  linted: 3nyebn
-  text: '**查询一次**。第一个后缀对应 Pod 自己的命名空间，搜索域列表正是为此而设的。'
-ndots/explorable1.results.3.text:
-  source: ysfgf7
-  linted: 677sea
-  text: '**查询一次**。域名以点结尾，或者至少有 `ndots` 个点时，会先按原样查询。'
 troubleshooting:
   source: gryhzp
   linted: ukfsvr

@@ -213,6 +213,18 @@ after-the-crash/messages.moved.next:
   source: 0gjso3
   linted: 1f4ynh
   text: 撤销这一步。哪个文件里的沙箱不在 `crictl pods` 的列表中？
+after-the-crash/messages.leaked.next:
+  source: injhsi
+  linted: ebf6mm
+  text: 哪个文件的沙箱在 `crictl pods` 中查不到？
+after-the-crash/messages.silent.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+after-the-crash/messages.silent.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
 after-the-crash/messages.too-narrow.expected:
   source: 7z5bks
   linted: 4m63q0

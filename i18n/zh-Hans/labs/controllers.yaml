@@ -163,22 +163,6 @@ loop-that-stops/messages.replaces/ended.next:
   source: g66i10
   linted: eohr5y
   text: 运行 `node controller.ts`。命令提示符又出现了，那之后的变更还能靠什么发现？
-loop-that-stops/messages.replaces/failed.expected:
-  source: ij6h52
-  linted: xf8490
-  text: 脚本持续运行
-loop-that-stops/messages.replaces/failed.observed:
-  source: mwebng
-  linted: ioxdb4
-  text: 脚本报错退出了
-loop-that-stops/messages.replaces/failed.happened:
-  source: cnfzoz
-  linted: lqtgwu
-  text: 脚本报错退出了。
-loop-that-stops/messages.replaces/failed.next:
-  source: g6ln7n
-  linted: v7w5hj
-  text: 在终端中运行 `node controller.ts`，读一读报错。
 loop-that-stops/messages.no-busy-loop.expected:
   source: g8n8ds
   linted: nkvsjj

@@ -477,10 +477,6 @@ repair-the-yaml/messages.established/flat.expected:
   source: ngapu2
   linted: bp1hem
   text: 有已生效的 CRD
-repair-the-yaml/messages.established/flat.observed:
-  source: 55660v
-  linted: sj50rp
-  text: YAML 的结构不正确
 repair-the-yaml/messages.established/flat.happened:
   source: xuf5yh
   linted: m49vvu

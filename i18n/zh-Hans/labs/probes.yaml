@@ -1607,22 +1607,6 @@ four-mechanisms/messages.web/blind.next:
   source: k4iwgb
   linted: 1sp3fq
   text: 应用出故障时，探针检查的东西会跟着失效吗？
-four-mechanisms/messages.web/false-alarm.expected:
-  source: nm87dx
-  linted: wjqkke
-  text: web 健康时持续运行
-four-mechanisms/messages.web/false-alarm.observed:
-  source: z7hbph
-  linted: 2u5b09
-  text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
-four-mechanisms/messages.web/false-alarm.happened:
-  source: 8bmlre
-  linted: zerzez
-  text: '`web` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
-four-mechanisms/messages.web/false-alarm.next:
-  source: j0lbmp
-  linted: 7kdcp5
-  text: 应用是健康的，探测却失败了。在 `kubectl describe pod` 中查看报错，再检查路径、端口和超时时间。
 four-mechanisms/messages.queue.expected:
   source: g6zge3
   linted: jl0pbx
@@ -1675,22 +1659,6 @@ four-mechanisms/messages.queue/blind.next:
   source: k4iwgb
   linted: 1sp3fq
   text: 应用出故障时，探针检查的东西会跟着失效吗？
-four-mechanisms/messages.queue/false-alarm.expected:
-  source: qlxtfe
-  linted: yq1qtf
-  text: queue 健康时持续运行
-four-mechanisms/messages.queue/false-alarm.observed:
-  source: z7hbph
-  linted: 2u5b09
-  text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
-four-mechanisms/messages.queue/false-alarm.happened:
-  source: uh87xu
-  linted: tn4fiu
-  text: '`queue` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
-four-mechanisms/messages.queue/false-alarm.next:
-  source: w90wgy
-  linted: aclz9k
-  text: 在 `kubectl describe pod` 中查看探针的报错，核对协议和端口。
 four-mechanisms/messages.rpc.expected:
   source: fawxon
   linted: dsjzsu
@@ -1743,22 +1711,6 @@ four-mechanisms/messages.rpc/blind.next:
   source: k4iwgb
   linted: 1sp3fq
   text: 应用出故障时，探针检查的东西会跟着失效吗？
-four-mechanisms/messages.rpc/false-alarm.expected:
-  source: pks8pg
-  linted: h8rw6j
-  text: rpc 健康时持续运行
-four-mechanisms/messages.rpc/false-alarm.observed:
-  source: z7hbph
-  linted: 2u5b09
-  text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
-four-mechanisms/messages.rpc/false-alarm.happened:
-  source: z8ivof
-  linted: cvb8t8
-  text: '`rpc` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
-four-mechanisms/messages.rpc/false-alarm.next:
-  source: w90wgy
-  linted: aclz9k
-  text: 在 `kubectl describe pod` 中查看探针的报错，核对协议和端口。
 four-mechanisms/messages.batch.expected:
   source: b5w0zb
   linted: 1rhycj
@@ -1811,22 +1763,6 @@ four-mechanisms/messages.batch/blind.next:
   source: 6hcw1j
   linted: qm2ssn
   text: 在容器中运行两次 `ls -l /tmp/heartbeat`，中间隔几秒。如果工作进程卡死，哪些信息会停止变化，哪些不受影响？
-four-mechanisms/messages.batch/false-alarm.expected:
-  source: 57w1wc
-  linted: r3netk
-  text: batch 健康时持续运行
-four-mechanisms/messages.batch/false-alarm.observed:
-  source: z7hbph
-  linted: 2u5b09
-  text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
-four-mechanisms/messages.batch/false-alarm.happened:
-  source: 706gsg
-  linted: 7esqnj
-  text: '`batch` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
-four-mechanisms/messages.batch/false-alarm.next:
-  source: 15erk9
-  linted: 7ncjn4
-  text: 在 `kubectl describe pod` 中查看探针的报错。这个文件起初并不存在，之后也只是每 5 秒更新一次。
 four-mechanisms/messages.same-apps.expected:
   source: kptiky
   linted: pped0g

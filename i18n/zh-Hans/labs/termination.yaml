@@ -1131,10 +1131,6 @@ silent-hook/messages.no-binary.observed:
   source: 4p38rl
   linted: ifgzn9
   text: '{lost} 个请求失败'
-silent-hook/messages.no-binary.happened:
-  source: 30njeh
-  linted: rz2c2l
-  text: 这个镜像里既没有 `sleep` 也没有 shell，所以 `exec` 钩子会失败。
 silent-hook/messages.no-binary.next:
   source: h5tsxi
   linted: 7ppe3m
