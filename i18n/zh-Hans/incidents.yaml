@@ -4369,8 +4369,8 @@ shapes/etcd/description:
   linted: elgzqa
   text: Deployment `<<web>>` 运行在命名空间 `<<ns>>` 中。集群的 etcd 当初安装在 `<<first>>`、`<<second>>` 和 `<<third>>` 三台机器上。第四台 `<<spare>>` 配置成了备用机，成员列表中一有它的对端 URL `<<sparePeerUrl>>`，它就会加入。
 shapes/etcd/task:
-  source: 53awxu
-  linted: ffgnmi
+  source: azs9t1
+  linted: nh28qw
   text: |-
     <<report>>
 
@@ -4398,7 +4398,7 @@ shapes/etcd/task:
     etcdctl compact REVISION
     etcdctl defrag # only on the members that you ask, here by default all
     etcdctl alarm list # or disarm
-    ssh MACHINE systemctl status etcd # or start, stop, enable (start at boot)
+    ssh MACHINE systemctl status etcd # or start, stop, enable (at boot), enable --now (both)
     ssh MACHINE iptables -S # lists the rules, and -D CHAIN NUMBER deletes one
     ```
 shapes/etcd/symptoms.frozen.title:
@@ -5071,8 +5071,8 @@ shapes/probes/description:
   linted: iwu801
   text: Deployment `<<web>>` 运行在命名空间 `<<ns>>` 中。它的服务进程还会用到数据库 `<<api>>`，这个数据库由另一个团队在集群外运行，不过没有它，用户也能正常使用。
 shapes/probes/task:
-  source: ndend1
-  linted: febjpd
+  source: p31xzz
+  linted: 4t9kvo
   text: |-
     <<report>>
 
@@ -5082,11 +5082,7 @@ shapes/probes/task:
     <<request>>
     ```
 
-    服务进程有三个健康检查接口：
-
-    - `/livez`：进程有响应。
-    - `/ready`：已完成预热，可以提供服务。
-    - `/healthz`：可以提供服务，而且 `<<api>>` 有响应。
+    服务进程有三个健康检查接口，每次启动时都会在日志中列出。
 
     <<goal>>完成标准：
 
@@ -6229,17 +6225,17 @@ subject-causes/242-shared-dependency/title:
   linted: mll4li
   text: 探针检查了共享的依赖
 subject-causes/242-shared-dependency/change:
-  source: 8ul8vm
-  linted: hwsdlt
-  text: 就绪探针和启动探针改用了检查更全面的 `/healthz`。随后发布了版本 <<nextVersion>>。
+  source: ds2mbq
+  linted: 1unbcc
+  text: 就绪探针和启动探针改用了检查更全面的 `<<endpoint.full>>`。随后发布了版本 <<nextVersion>>。
 subject-causes/242-shared-dependency/exposedBy:
   source: igugmm
   linted: olh97u
   text: 另一个团队停掉 `<<api>>` 进行维护。
 subject-causes/242-shared-dependency/explanation:
-  source: y9y1uz
-  linted: 0sx6zv
-  text: '`<<api>>` 不可用时 `/healthz` 就会失败，所以两个副本同时从 Service 中摘除了，尽管它们本来能处理所有请求。启动探针还会导致每个新 Pod 都被杀死。`/ready` 则只检查副本自身。'
+  source: g1tymq
+  linted: 15j064
+  text: '`<<api>>` 不可用时 `<<endpoint.full>>` 就会失败，所以两个副本同时从 Service 中摘除了，尽管它们本来能处理所有请求。启动探针还会导致每个新 Pod 都被杀死。`<<endpoint.ready>>` 则只检查副本自身。'
 subject-causes/242-shared-dependency/rule:
   source: 065h0c
   linted: rhl2qu
@@ -6253,13 +6249,17 @@ subject-causes/242-shared-dependency/diagnosis.1:
   linted: f2t24u
   text: 服务进程响应了就绪探针，但返回的是错误。
 subject-causes/242-shared-dependency/diagnosis.2:
-  source: jnsbe8
-  linted: 45oz0b
-  text: 可它又表示自己能提供服务。
+  source: xxfmyl
+  linted: ybvku3
+  text: 有两个探针访问 `<<endpoint.full>>`。
 subject-causes/242-shared-dependency/diagnosis.3:
-  source: ytacpj
-  linted: 345avp
-  text: 有两个探针访问 `/healthz`，而这个接口还会检查 `<<api>>`。
+  source: l3bss8
+  linted: t89qmo
+  text: 这个接口还会检查 `<<api>>`。
+subject-causes/242-shared-dependency/diagnosis.4:
+  source: 364aml
+  linted: ahx5er
+  text: 服务进程本身能提供服务。
 subject-causes/242-shared-dependency/wrong.only-readiness:
   source: cknis8
   linted: 2v4uex
@@ -6277,17 +6277,17 @@ subject-causes/243-short-timeout/title:
   linted: falch8
   text: 就绪探针没等到响应就放弃了
 subject-causes/243-short-timeout/change:
-  source: m6ymjw
-  linted: g6c4hj
-  text: 某个副本返回过损坏的记录，此后团队为 `/ready` 开启了自检。容器只在启动时读取配置，所以运行中的 Pod 没受影响。
+  source: pgd0gq
+  linted: d4wyyu
+  text: 某个副本返回过损坏的记录，此后团队为 `<<endpoint.ready>>` 开启了自检。容器只在启动时读取配置，所以运行中的 Pod 没受影响。
 subject-causes/243-short-timeout/exposedBy:
   source: 5zjpaq
   linted: lzurcb
   text: 发布了版本 <<nextVersion>>。
 subject-causes/243-short-timeout/explanation:
-  source: q0bb77
-  linted: oa5v0v
-  text: 自检需要 <<readiness.slowMillis>> 毫秒，就绪探针却只等 <<readiness.timeout>> 秒。所以新 Pod 始终没有就绪，发布一直在等它。另外两个探针不访问 `/ready`，因此没有容器重启。修复方法是调大 `timeoutSeconds`。
+  source: 35virn
+  linted: wb6gb1
+  text: 自检需要 <<readiness.slowMillis>> 毫秒，就绪探针却只等 <<readiness.timeout>> 秒。所以新 Pod 始终没有就绪，发布一直在等它。另外两个探针不访问 `<<endpoint.ready>>`，因此没有容器重启。修复方法是调大 `timeoutSeconds`。
 subject-causes/243-short-timeout/rule:
   source: rc28iw
   linted: ba5d74
@@ -6341,9 +6341,9 @@ subject-causes/244-tcp-liveness/exposedBy:
   linted: 78koqf
   text: 有一个 Pod 中的服务进程卡死了。
 subject-causes/244-tcp-liveness/explanation:
-  source: ydoteo
-  linted: yquxv3
-  text: 就绪探针让卡死的 Pod 从 Service 中摘除了，但要让容器重启，只能靠存活探针。内核仍在接受连接，所以存活探针一直通过。用 `httpGet` 访问 `/livez`，就必须由服务进程自己响应。
+  source: lr5ofm
+  linted: twndg0
+  text: 就绪探针让卡死的 Pod 从 Service 中摘除了，但要让容器重启，只能靠存活探针。内核仍在接受连接，所以存活探针一直通过。用 `httpGet` 访问 `<<endpoint.live>>`，就必须由服务进程自己响应。
 subject-causes/244-tcp-liveness/rule:
   source: nvbopc
   linted: vsj9vw
@@ -6357,9 +6357,13 @@ subject-causes/244-tcp-liveness/diagnosis.1:
   linted: b4ehqs
   text: 它的就绪探针得不到响应，存活探针却没有报告失败。
 subject-causes/244-tcp-liveness/diagnosis.2:
-  source: qk2yr2
-  linted: kvvpdu
-  text: 服务进程对任何请求都不响应，可见它卡死了。
+  source: r6k8bs
+  linted: vzwam5
+  text: '`<<endpoint.live>>` 只依赖进程本身。'
+subject-causes/244-tcp-liveness/diagnosis.3:
+  source: e9j6vz
+  linted: 82g9le
+  text: 连这个接口都没有响应，可见服务进程卡死了。
 subject-causes/244-tcp-liveness/diagnosis.4:
   source: fwn2wa
   linted: 98tlv5
@@ -6369,21 +6373,21 @@ subject-causes/244-tcp-liveness/wrong.new-pods:
   linted: 7mf8vq
   text: 替换 Pod 这次管用，但下一个卡死的副本还得等你来处理。Kubernetes 为什么没有自己处理？
 subject-causes/244-tcp-liveness/wrong.thorough:
-  source: uqg2q1
-  linted: rqlf17
-  text: '`<<api>>` 不可用时 `/healthz` 也会失败，而重启 `<<web>>` 解决不了这个问题。'
+  source: ks1l4x
+  linted: cgpe6v
+  text: '`<<api>>` 不可用时 `<<endpoint.full>>` 也会失败，而重启 `<<web>>` 解决不了这个问题。'
 subject-causes/245-startup-path/title:
   source: ua7576
   linted: h5tw0y
   text: 启动探针访问的路径不存在
 subject-causes/245-startup-path/change:
-  source: m8qum7
-  linted: q8c2ui
-  text: 发布了版本 <<nextVersion>>，它的启动探针是从另一个应用抄来的，访问的是 `<<unknownPath>>`。
+  source: yr0y91
+  linted: h6dw9y
+  text: 发布了版本 <<nextVersion>>，它的启动探针是从另一个应用抄来的，访问的是 `<<endpoint.unknown>>`。
 subject-causes/245-startup-path/explanation:
-  source: qdxtkm
-  linted: xsef1n
-  text: 服务进程几秒钟就启动了，但对这个路径返回 404。每次启动时限一到，kubelet 就杀死容器，发布则一直在等新 Pod。这个服务进程自己的路径是 `/livez`。
+  source: nfork1
+  linted: meiakc
+  text: 服务进程几秒钟就启动了，但对这个路径返回 404。每次启动时限一到，kubelet 就杀死容器，发布则一直在等新 Pod。这个服务进程自己的路径是 `<<endpoint.live>>`。
 subject-causes/245-startup-path/rule:
   source: kgl56p
   linted: y23ce7
@@ -6401,17 +6405,17 @@ subject-causes/245-startup-path/diagnosis.2:
   linted: 3jaz66
   text: 它响应了启动探针：预热期间返回 503，之后返回 404。
 subject-causes/245-startup-path/diagnosis.3:
-  source: lkl8l3
-  linted: vxs57z
-  text: 这个探针访问的是 `<<unknownPath>>`，它不是服务进程的健康检查接口。
+  source: 5zlkxv
+  linted: 1mdyq4
+  text: 这个探针访问的是 `<<endpoint.unknown>>`，而服务进程的日志里没有列出它。
 subject-causes/245-startup-path/wrong.more-time:
   source: 1ez33x
   linted: ndsnhi
   text: 多给时间只会推迟重启。把新 Pod 的事件全部看一遍，注意最后几次探测是怎么失败的。
 subject-causes/245-startup-path/wrong.thorough:
-  source: o0612w
-  linted: 0yc6pc
-  text: '`<<api>>` 不可用时 `/healthz` 也会失败，到那时，每个启动的容器都会被 kubelet 杀死。'
+  source: mi202y
+  linted: s6evno
+  text: '`<<api>>` 不可用时 `<<endpoint.full>>` 也会失败，到那时，每个启动的容器都会被 kubelet 杀死。'
 subject-causes/246-other-port/title:
   source: dfmyg0
   linted: y0o318

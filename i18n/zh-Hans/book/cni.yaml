@@ -494,8 +494,8 @@ calico-and-cilium/explorable1.results.6.text:
   linted: bc3d46
   text: '**Pod 接通了**。应答沿默认路由返回。'
 troubleshooting:
-  source: bjxqyq
-  linted: 39tyk7
+  source: clf6li
+  linted: 311bfh
   text: |-
     ## 故障排查
 
@@ -507,7 +507,7 @@ troubleshooting:
     | 只有同一节点上的 Pod 能互通 | 缺少路由，或防火墙拦截了隧道 | 在节点上执行 `ip route` |
     | Pod 的地址不在预期的网段内 | 残留的 conflist 排在了最前面 | `ls /etc/cni/net.d` |
     | `Failed to create pod sandbox`，并带有 `failed to setup network for sandbox` | 某个 CNI 插件出错或不存在 | `kubectl describe pod POD` |
-    | `already has an IP address different from` | 网桥 `cni0` 还留着旧 Pod CIDR 的地址 | 在节点上执行 `ip addr show cni0` |
+    | `already has an IP address different from` | `cni0` 与 conflist 的 Pod CIDR 不一致 | 在节点上执行 `ip addr show cni0` |
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -119,9 +119,9 @@ answerAloud:
   linted: g8qtmr
   text: 先口头作答，再对照下面的要点：
 tryIncident:
-  source: 8kh90y
-  linted: 6cvw2e
-  text: 想在事先不知道原因的情况下诊断一次本主题的故障，可以运行 `{command}`
+  source: hjc92h
+  linted: 1be7dc
+  text: 想找出并修复一个与本主题有关的隐藏故障，可以运行 `{command}`
 nextSeries:
   source: 5qcufx
   linted: qu4ij4

@@ -54,6 +54,18 @@ messages.not-applied.next:
   source: xfejcd
   linted: k4i63l
   text: 先修复文件中的错误。
+messages.command-failed.expected:
+  source: 0dkha3
+  linted: 7vkt75
+  text: '{line} 执行成功'
+messages.command-failed.happened:
+  source: z2sso6
+  linted: isfsnk
+  text: 在这轮测试中，`{line}` 失败了：{error}
+messages.command-failed.next:
+  source: l1t8m1
+  linted: f0esle
+  text: 找出你的文件中是哪里导致了这个错误。
 messages.program-stopped.expected:
   source: djaskx
   linted: o8v6sr
@@ -250,6 +262,18 @@ messages.probe-errored.next:
   source: dwycg5
   linted: 93kvfz
   text: 用 kubectl exec 试试这条命令，镜像里可能没有它。httpGet、tcpSocket 和 grpc 探针不依赖镜像中的程序。
+messages.false-alarm.expected:
+  source: kpw34j
+  linted: ip2wom
+  text: 健康的容器不被杀死
+messages.false-alarm.happened:
+  source: 8ezo6y
+  linted: dwidrc
+  text: 探针导致健康的容器被杀死：{error}
+messages.false-alarm.next:
+  source: uorr0l
+  linted: n0v88p
+  text: 对照应用，检查这个探针的探测机制、端口、路径和时间设置。
 messages.unanswered.expected:
   source: j50uen
   linted: pv1ta4

@@ -360,9 +360,9 @@ only-from-registry/messages.good.happened:
   linted: 0kqkh7
   text: Pod `good` 的镜像符合要求，却被拒绝了。
 only-from-registry/messages.good.next:
-  source: hqqpi0
-  linted: rw12au
-  text: 执行 `kubectl apply -f good.yaml`，看看报错。你的表达式读取了这个 Pod 没有的哪个字段？
+  source: 00ptrz
+  linted: 416uqy
+  text: 执行 `kubectl apply -f good.yaml`，看看报错。
 only-from-registry/messages.test.expected:
   source: 1nmbjk
   linted: kmrbu4
@@ -396,9 +396,9 @@ only-from-registry/messages.foreign.happened:
   linted: n621i5
   text: '`prod` 接受了使用 `docker.io/registry.local/web:1.0` 的 Pod。'
 only-from-registry/messages.foreign.next:
-  source: ofw2ec
-  linted: ylwiop
-  text: 确认绑定指向你的策略，动作是 Deny，并且选中了命名空间 prod。
+  source: q8q0wa
+  linted: h97fk9
+  text: 它连 `nginx` 也放行了。先确认绑定指向你的策略，并且选中了命名空间 prod，再检查策略的规则。
 only-from-registry/messages.sneaky.expected:
   source: c81o3f
   linted: 5nfhui

@@ -125,9 +125,9 @@ a-year-passes/messages.you.expected:
   linted: mbjfpw
   text: 列出各个节点
 a-year-passes/messages.you.happened:
-  source: cxkmja
-  linted: 62jrk7
-  text: 把时间快进到 13:00 之后，你的 `kubectl get nodes` 失败了。
+  source: yojxfi
+  linted: f2o597
+  text: 把时间快进到 13:00 之后，你的 `kubectl get nodes` 失败了：{said}
 a-year-passes/messages.you.next:
   source: zwoj9h
   linted: 450ljk
@@ -315,9 +315,9 @@ join-a-node/messages.joined.happened:
   linted: lxayq1
   text: 集群中还没有处于 `Ready` 的 `worker-2`。
 join-a-node/messages.joined.next:
-  source: 4xlt6j
-  linted: 4kgzvr
-  text: 查看 `kubeadm join` 的报错，再把工单里的令牌与控制平面上 `kubeadm token list` 的输出对比一下。
+  source: l3a2de
+  linted: ggvu31
+  text: 查看 `kubeadm join` 的报错。在控制平面上执行 `kubeadm token list`，可以看到哪些令牌有效。
 join-a-node/messages.key.expected:
   source: dme81q
   linted: o2p7wl
@@ -452,9 +452,9 @@ x509-detective/messages.api.expected:
   linted: mbjfpw
   text: 列出各个节点
 x509-detective/messages.api.happened:
-  source: s5t3vm
-  linted: vr706e
-  text: '`kubectl get nodes` 仍然失败。'
+  source: zowzek
+  linted: cedo76
+  text: '`kubectl get nodes` 仍然失败：{said}'
 x509-detective/messages.api.next:
   source: pz864v
   linted: qztmek
@@ -476,9 +476,9 @@ x509-detective/messages.logs.expected:
   linted: xkq0l5
   text: 读到 etcd 的日志
 x509-detective/messages.logs.happened:
-  source: 9cy5ed
-  linted: 0nhl8v
-  text: '`kubectl logs` 仍然失败。'
+  source: r2oprq
+  linted: 2ej4nv
+  text: '`kubectl logs` 仍然失败：{said}'
 x509-detective/messages.logs.next:
   source: 7z7gbo
   linted: yeiz10

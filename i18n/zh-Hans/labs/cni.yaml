@@ -213,6 +213,18 @@ after-the-crash/messages.moved.next:
   source: 0gjso3
   linted: 1f4ynh
   text: 撤销这一步。哪个文件里的沙箱不在 `crictl pods` 的列表中？
+after-the-crash/messages.leaked.expected:
+  source: zddkd9
+  linted: 4xzlly
+  text: 只有现存的沙箱才有记录文件
+after-the-crash/messages.leaked.observed:
+  source: jn1nbm
+  linted: v7864g
+  text: 有地址泄漏
+after-the-crash/messages.leaked.happened:
+  source: fpjjol
+  linted: b0q007
+  text: '`web-4` 在运行，但仍有一个地址留给了已不存在的沙箱。'
 after-the-crash/messages.leaked.next:
   source: injhsi
   linted: ebf6mm
@@ -225,6 +237,14 @@ after-the-crash/messages.silent.observed:
   source: nye0kp
   linted: js5dgl
   text: 没有应答
+after-the-crash/messages.silent.happened:
+  source: 278gdt
+  linted: mavsbt
+  text: 其他 Pod 都会响应 `api`，唯独 `web-4` 没有响应。
+after-the-crash/messages.silent.next:
+  source: 142nor
+  linted: f3dhwn
+  text: 对于它的地址，`worker-2` 选的是哪条路由？
 after-the-crash/messages.too-narrow.expected:
   source: 7z5bks
   linted: 4m63q0
@@ -836,6 +856,22 @@ four-at-once/messages.foreign.next:
   source: bqfp8j
   linted: lel3z9
   text: 只有目的地址在 `worker-1` 的 Pod CIDR 内，它才会把包发往该节点。
+four-at-once/messages.partial.expected:
+  source: 8tv77k
+  linted: hg2ufi
+  text: worker-1 的整个 Pod CIDR
+four-at-once/messages.partial.observed:
+  source: tz8wy5
+  linted: cbgx0q
+  text: 只有其中一部分
+four-at-once/messages.partial.happened:
+  source: kucxj0
+  linted: 8c9tw4
+  text: Pod 都有了地址，但 IPAM 只能使用节点 Pod CIDR 的一部分。
+four-at-once/messages.partial.next:
+  source: hanzar
+  linted: 9x4fie
+  text: 剩下的部分其他节点也用不了。把整个 CIDR 交给 IPAM，前缀长度也要一致。
 four-at-once/messages.too-wide.expected:
   source: 8bpjbs
   linted: kkxy7l

@@ -490,6 +490,30 @@ profile-on-every-node/messages.writes.next:
   source: 0uml7f
   linted: uuuybb
   text: 像批准的配置文件那样，只禁止创建目录，并让 Pod 保持运行。
+profile-on-every-node/messages.writes/every-pod.expected:
+  source: bumif9
+  linted: uh5yiz
+  text: 在两个节点上都能往 /tmp 写文件
+profile-on-every-node/messages.writes/every-pod.happened:
+  source: 34y6k3
+  linted: cmcwwh
+  text: '`resizer` 在 `worker-1` 上能往 `/tmp` 写文件，但并非每个 Pod 都能。'
+profile-on-every-node/messages.writes/every-pod.next:
+  source: jnaypx
+  linted: aba3bw
+  text: 在每个 Pod 里都试一下。要像批准的配置文件那样，只禁止创建目录。
+profile-on-every-node/messages.writes/later.expected:
+  source: ws2lly
+  linted: arckvk
+  text: 在新 Pod 中也能往 /tmp 写文件
+profile-on-every-node/messages.writes/later.happened:
+  source: 9nw292
+  linted: wecwtz
+  text: 替换 Pod 之后，有一个 Pod 无法往 `/tmp` 写文件。
+profile-on-every-node/messages.writes/later.next:
+  source: h8qpj0
+  linted: dze8jo
+  text: 把 DaemonSet 的模板与 `resizer.yaml` 对比一下，再把各节点的配置文件与批准的那份对比一下。
 profile-on-every-node/messages.refuses/no-profile.expected:
   source: see8it
   linted: hlidm1

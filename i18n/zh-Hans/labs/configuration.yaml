@@ -186,9 +186,9 @@ mount-a-page/messages.served/stuck.happened:
   linted: kz032e
   text: '`site` 有一个 Pod 没有运行起来，所以你的修改还没有生效。'
 mount-a-page/messages.served/stuck.next:
-  source: v8wb76
-  linted: tqvuo2
-  text: 在 `kubectl describe pods` 的末尾查看这个 Pod 的事件。
+  source: dos8dv
+  linted: s7abia
+  text: 用 `kubectl get pods` 找到这个 Pod，再在 `kubectl describe pod NAME` 的末尾查看它的事件。
 mount-a-page/messages.updated.expected:
   source: xz6q06
   linted: 5br9z9
@@ -297,9 +297,9 @@ move-the-settings/messages.currency/read.happened:
   linted: io6k5u
   text: 测试修改了 ConfigMap 中的 `CURRENCY`，新 Pod 却没有拿到新值。
 move-the-settings/messages.currency/read.next:
-  source: wa6q8x
-  linted: aibnu5
-  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量是固定值，还是引用？如果 Pod 没有启动，就查看它的事件。
+  source: efiohm
+  linted: 3785wx
+  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量是固定值，还是引用？
 move-the-settings/messages.password.expected:
   source: 6q6txq
   linted: yxmrlp
@@ -309,9 +309,9 @@ move-the-settings/messages.password.happened:
   linted: upq34a
   text: 测试修改了 Secret，新 Pod 却没有拿到新密码。
 move-the-settings/messages.password.next:
-  source: wa6q8x
-  linted: aibnu5
-  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量是固定值，还是引用？如果 Pod 没有启动，就查看它的事件。
+  source: efiohm
+  linted: 3785wx
+  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量是固定值，还是引用？
 move-the-settings/messages.stuck.expected:
   source: kzb9ys
   linted: t59mr8

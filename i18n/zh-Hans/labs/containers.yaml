@@ -477,9 +477,9 @@ limits-bite/messages.free.happened:
   linted: myjpbn
   text: 即使独占这个核，`{pod}` 也只用到了 {share}%。
 limits-bite/messages.free.next:
-  source: ergrjp
-  linted: pd6wxr
-  text: 删除另一个 Pod，再查看 `kubectl exec {pod} -- cat /sys/fs/cgroup/cpu.max`。
+  source: zh84ij
+  linted: na19a4
+  text: 在 `kubectl describe pod {pod}` 中查看容器的资源限制和参数，与初始文件对比一下。
 limits-bite/hints.0:
   source: azl7fz
   linted: 5w2hz7

@@ -112,9 +112,9 @@ loop-that-stops/messages.replaces.happened:
   linted: 79vo9f
   text: 删除之后，Pod 数量是 {actual}，而不是 {desired}。
 loop-that-stops/messages.replaces.next:
-  source: i350mt
-  linted: 8b8cqh
-  text: 脚本还在运行，但反应太慢。两轮之间，它靠什么唤醒？
+  source: deflp2
+  linted: 0wyq06
+  text: 两轮之间，脚本靠什么唤醒？它统计的又是哪些 Pod？
 loop-that-stops/messages.grows.expected:
   source: rqc4lw
   linted: vo5v2f
@@ -128,9 +128,9 @@ loop-that-stops/messages.grows.happened:
   linted: bniz6b
   text: ConfigMap 变化 20 秒后，Pod 数量是 {actual}，而不是 {desired}。
 loop-that-stops/messages.grows.next:
-  source: edyesy
-  linted: swekmu
-  text: 针对 Pod 的 watch 不会报告 ConfigMap 的变更。你的脚本下一次读取 ConfigMap 是在什么时候？
+  source: vfubq7
+  linted: wmh965
+  text: 你的脚本什么时候会再次读取 ConfigMap？读到数字之后又做了什么？
 loop-that-stops/messages.shrinks.expected:
   source: rqc4lw
   linted: vo5v2f
@@ -188,9 +188,9 @@ loop-that-stops/messages.too-slow.happened:
   linted: lykcy3
   text: 某次变化后，Pod 数量没能在 20 秒内达到 {desired}。
 loop-that-stops/messages.too-slow.next:
-  source: vwmn6j
-  linted: dn05z5
-  text: 每一轮都消除全部差异，两轮之间的等待要少于 20 秒。
+  source: 5yr78x
+  linted: rtnh0c
+  text: 不论多了还是少了，每一轮都消除全部差异，两轮之间的等待要少于 20 秒。
 loop-that-stops/story.begins:
   source: e3i0cc
   linted: tksvkz
@@ -557,9 +557,9 @@ who-owns-this-field/messages.labelled.happened:
   linted: hnoolo
   text: '集群中的 Pod 模板没有标签 `tier: front`。'
 who-owns-this-field/messages.labelled.next:
-  source: doj0ux
-  linted: a6e2q1
-  text: 把标签加在 spec.template.metadata.labels 下。如果已经加了，就先解决冲突，因为请求一旦被拒绝，什么都不会保存。
+  source: ug28u2
+  linted: mjgp98
+  text: 把标签加在 spec.template.metadata.labels 下。如果已经加了，就先让 apply 成功，因为请求一旦被拒绝，什么都不会保存。
 who-owns-this-field/messages.applies-twice.expected:
   source: 3dus98
   linted: 0xinxf

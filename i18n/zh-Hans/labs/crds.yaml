@@ -198,9 +198,9 @@ it-does-nothing/messages.follows/ended.happened:
   linted: ghxf9x
   text: Operator 没做完工作就退出了。
 it-does-nothing/messages.follows/ended.next:
-  source: xacxar
-  linted: 4yhha0
-  text: 执行 `node operator.ts`，看看是什么错误让它在第二轮退出。
+  source: pb0q39
+  linted: vfqbf7
+  text: 它没有输出任何错误。是什么让它的循环结束了？
 it-does-nothing/messages.repairs.expected:
   source: 1zj8pt
   linted: rwhdo3
@@ -238,9 +238,9 @@ it-does-nothing/messages.cleans-up.happened:
   linted: n2h7e0
   text: Website `blog` 已删除，它的 Deployment 却还在。
 it-does-nothing/messages.cleans-up.next:
-  source: 8z6k3v
-  linted: vxhqfv
-  text: 看看 `kubectl get deployment blog -o yaml` 中的元数据。垃圾回收器怎么才能知道它属于谁？
+  source: 3i144q
+  linted: m5teiu
+  text: 运行 Operator，再看看 `kubectl get deployment blog -o yaml` 中的元数据。垃圾回收器怎么才能知道它属于谁？
 it-does-nothing/messages.runs-on.expected:
   source: z9cclz
   linted: gazq01
@@ -254,9 +254,9 @@ it-does-nothing/messages.runs-on.happened:
   linted: 1ekep6
   text: 测试开始 {seconds} 秒后，有一个 Operator 实例退出了。
 it-does-nothing/messages.runs-on.next:
-  source: fspvr0
-  linted: mfrfqg
-  text: 启动两个 Operator 实例，看看报错。被另一个实例抢先时，哪个调用会失败？
+  source: pb0q39
+  linted: vfqbf7
+  text: 它没有输出任何错误。是什么让它的循环结束了？
 it-does-nothing/messages.no-busy-loop.expected:
   source: eqwxwn
   linted: 89g8az
@@ -466,21 +466,21 @@ repair-the-yaml/messages.established.observed:
   linted: dxdhe7
   text: 没有
 repair-the-yaml/messages.established.happened:
-  source: 97gmsh
-  linted: pyhxbs
-  text: API 服务器没有接受这个 CRD。
+  source: 1sf1cl
+  linted: yta6f2
+  text: 没有名为 `mycustomresources.samples.example.com` 且已生效的 CRD。
 repair-the-yaml/messages.established.next:
-  source: 311ukh
-  linted: 5r2cnf
-  text: 执行 `kubectl apply -f crd.yaml`，改正报错中提到的字段。
+  source: 93rq90
+  linted: fmoxzn
+  text: 提交文件，再把 `kubectl get crds` 的输出与这个名称对比一下。
 repair-the-yaml/messages.established/flat.expected:
   source: ngapu2
   linted: bp1hem
   text: 有已生效的 CRD
 repair-the-yaml/messages.established/flat.happened:
-  source: xuf5yh
-  linted: m49vvu
-  text: 文件的结构不符合 CRD 的要求。
+  source: 1fkode
+  linted: c2115u
+  text: 文件的结构不符合 CRD 的要求：{error}
 repair-the-yaml/messages.established/flat.next:
   source: usmup6
   linted: c15rfe
@@ -586,29 +586,29 @@ repair-the-yaml/messages.short-name.expected:
   linted: gy8zl3
   text: 输出对象列表
 repair-the-yaml/messages.short-name.happened:
-  source: gr0gn3
-  linted: i5hof5
-  text: '`kubectl get mcr` 失败了。'
+  source: c6v3bx
+  linted: ce4tds
+  text: '`kubectl get mcr` 失败了：{words}'
 repair-the-yaml/messages.short-name.next:
-  source: j0cdcv
-  linted: xqzc73
-  text: kubectl 不认识 mcr。确认 CRD 已被接受，而且在 names.shortNames 下列出了这个简称。
+  source: 6ntwu4
+  linted: 5nyqqp
+  text: 确认 CRD 在 names.shortNames 下列出了 mcr，而且它的版本已对外提供。
 repair-the-yaml/messages.keeps.expected:
   source: ikjpyu
   linted: 3cxrfr
   text: 对象 good 存在，spec.size 为 3
 repair-the-yaml/messages.keeps.observed:
-  source: zt71y2
-  linted: hb0oil
-  text: 没有这个对象
+  source: z69xrm
+  linted: rq1zd2
+  text: 对象没有按这个 size 保存下来
 repair-the-yaml/messages.keeps.happened:
   source: ieoixh
   linted: vwzspf
   text: 对象 `good` 没能连同 size 一起保存。
 repair-the-yaml/messages.keeps.next:
-  source: lzl33q
-  linted: 4r6qnn
-  text: 执行 `kubectl apply -f good.yaml`，看看报错。Schema 必须列出 spec，以及其中的 size。
+  source: xj2tvp
+  linted: azcn6k
+  text: Schema 必须列出 spec，以及其中的 size。
 repair-the-yaml/messages.refuses.expected:
   source: a9i332
   linted: ovb5tx
@@ -833,9 +833,9 @@ two-versions/messages.storage.happened:
   linted: 2wjke9
   text: 新的 Tank 没有以 `v1` 存储。
 two-versions/messages.storage.next:
-  source: 8rsxuj
-  linted: etead1
-  text: 检查每个版本下的 `storage`，以及 `kubectl apply -f crd.yaml` 是否成功。
+  source: jdceql
+  linted: bjeq8e
+  text: 检查每个版本下的 `storage`。
 two-versions/messages.storage/two.expected:
   source: p2nilq
   linted: 6rg1uc
@@ -881,9 +881,9 @@ two-versions/messages.new-field.happened:
   linted: qd1svh
   text: '没能读回带有 `volume: 40` 的 Tank `east`。'
 two-versions/messages.new-field.next:
-  source: 2ynkps
-  linted: fkkvch
-  text: 确认已经对外提供 v1，而且它的 Schema 列出了 volume。执行 `kubectl apply -f east.yaml` 可以看到报错。
+  source: 1j3358
+  linted: ejjuiy
+  text: 确认 v1 的 Schema 在 spec 下列出了 volume。
 two-versions/messages.old-clients.expected:
   source: qcta7h
   linted: 37exuh

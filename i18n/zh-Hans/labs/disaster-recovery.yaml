@@ -62,25 +62,25 @@ fail-over/checks.kept.proves:
   linted: 4x9ear
   text: 数据来自从库，备份里只有 Kubernetes 对象。
 fail-over/messages.restored.expected:
-  source: 4cokd0
-  linted: p8zk71
-  text: Deployment guestbook 有就绪的副本
+  source: dlfyfe
+  linted: dyv4bj
+  text: guestbook 有就绪的 Pod
 fail-over/messages.restored.happened:
-  source: dela7p
-  linted: 3hrpq7
-  text: '`guestbook` 在城市 B 没有就绪的 Pod。'
+  source: cdd7y5
+  linted: p9699z
+  text: 城市 B 中没有哪个就绪的 Pod 在运行 guestbook 的镜像。
 fail-over/messages.restored.next:
   source: s48p5l
   linted: mugxr6
   text: 执行 `kubectl get deployments,pods`，把结果与 `backup.yaml` 对比一下。
 fail-over/messages.restored/service.expected:
-  source: jcmsw4
-  linted: kl95de
-  text: Service guestbook 指向应用的 Pod
+  source: upmajb
+  linted: z2tx68
+  text: 有 Service 指向应用
 fail-over/messages.restored/service.happened:
-  source: famyxg
-  linted: wkcqvf
-  text: 应用在运行，但没有恰好指向一个 Pod 的 Service `guestbook`。
+  source: 8kt4t2
+  linted: 61iffx
+  text: 应用在运行，但没有 Service 指向它。
 fail-over/messages.restored/service.next:
   source: pwf9th
   linted: j6c6rq
@@ -134,9 +134,9 @@ fail-over/messages.switched.happened:
   linted: cu7z4t
   text: 访客无法通过 `guestbook.example` 读取留言。
 fail-over/messages.switched.next:
-  source: 61qhwh
-  linted: kcs6kj
-  text: 把 `curl -v -m 2 guestbook.example` 显示的地址与 `kubectl get service guestbook` 的输出对比一下。ExternalDNS 是从哪里得知这个域名的？
+  source: 0uplru
+  linted: 87qgs6
+  text: 把 `curl -v -m 2 guestbook.example` 显示的地址与 `kubectl get services` 的输出对比一下。ExternalDNS 是从哪里得知这个域名的？
 fail-over/messages.kept.expected:
   source: 76yvgu
   linted: rivjbb
@@ -153,6 +153,10 @@ fail-over/phrases.not-ready:
   source: kecl1g
   linted: jrgpk1
   text: 没有就绪的 Pod
+fail-over/phrases.no-service:
+  source: aleemj
+  linted: yxwrsx
+  text: 没有这样的 Service
 fail-over/hints.0:
   source: aj2h87
   linted: cv22lw

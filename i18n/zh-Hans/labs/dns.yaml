@@ -185,9 +185,9 @@ dns-down/messages.inside.happened:
   linted: 7jbcos
   text: '`web` 没有解析出 {name} 的地址。'
 dns-down/messages.inside.next:
-  source: xdd5ky
-  linted: v75ia6
-  text: 从服务端查起：`kubectl get deployments,pods -n kube-system`。
+  source: j1e1i3
+  linted: q8gtmb
+  text: 从服务端查起：`kubectl get deployments,pods -n kube-system`。如果它在运行，就对照 Corefile，看看这个域名会怎样处理。
 dns-down/messages.outside.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -776,9 +776,9 @@ reach-the-upstream/messages.resolves.happened:
   linted: rnabgx
   text: '`client` 没有解析出 `api.example.com` 的地址。'
 reach-the-upstream/messages.resolves.next:
-  source: rymg4i
-  linted: cw2ccp
-  text: CoreDNS 把这个查询发往哪里？从 `kube-system` 中的 ConfigMap `coredns` 查起。
+  source: azr6i2
+  linted: vusyky
+  text: 策略是否允许查询进来，又是否允许它通过 UDP 发往 CoreDNS 上游服务器的 53 端口？
 reach-the-upstream/messages.resolves/tcp.expected:
   source: 1j6k5o
   linted: 9q852y

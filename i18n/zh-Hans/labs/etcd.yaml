@@ -1730,6 +1730,10 @@ stale-read/simplified.0:
   source: 314zv4
   linted: trmfgd
   text: API 服务器对 etcd 使用线性一致读，但它自己的监听缓存可能滞后。
+stale-read/simplified.1:
+  source: kbtcso
+  linted: 3baika
+  text: 设置了 `ETCDCTL_ENDPOINTS` 时，真实的 etcdctl 会拒绝 `--endpoints`，所以要先取消这个变量。
 three-sites/task:
   source: 2zxcyp
   linted: 8tt682

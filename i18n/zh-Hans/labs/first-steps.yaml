@@ -102,9 +102,9 @@ fix-two-pods/messages.database/server.happened:
   linted: 9s65x5
   text: '`database` 中的 PostgreSQL 没有接受连接。'
 fix-two-pods/messages.database/server.next:
-  source: az3etl
-  linted: nqahhm
-  text: 查看 `kubectl logs database`。它需要的东西，文件里给了吗？
+  source: t56f67
+  linted: xgeu20
+  text: 查看 `kubectl logs database`；如果日志是空的，就看看容器的命令。PostgreSQL 需要的东西，文件里给了吗？
 fix-two-pods/messages.database/pull.expected:
   source: g0fito
   linted: 3b76mq
@@ -269,9 +269,9 @@ run-a-pod/messages.running/server.happened:
   linted: 7m5rpr
   text: '`greeter` 的镜像没错，但它的 Web 服务器没有响应。'
 run-a-pod/messages.running/server.next:
-  source: aged1a
-  linted: m7mk0c
-  text: 查看 `kubectl logs greeter`。在镜像后面输入的任何内容，都可能取代镜像原本要启动的 Web 服务器。
+  source: 4o45r5
+  linted: jxz0po
+  text: 查看 `kubectl describe pod greeter`。在镜像后面输入的任何内容，都可能取代镜像原本要启动的 Web 服务器。
 run-a-pod/messages.running/pull.expected:
   source: 4mwnm4
   linted: rj15du

@@ -514,9 +514,9 @@ retire-a-controller/messages.next-release.happened:
   linted: co5q2q
   text: 测试 `kiosk` 的滚动更新时，有请求失败。
 retire-a-controller/messages.next-release.next:
-  source: e6i6es
-  linted: 7kguyh
-  text: Pod 模板需要就绪探针和 preStop 等待。Service 也必须能选中以后各修订版本的 Pod。
+  source: 6e1lnc
+  linted: tqelhb
+  text: Pod 模板有就绪探针吗？preStop 休眠够长吗？Service 也能选中以后各修订版本的 Pod 吗？
 retire-a-controller/facts.probe:
   source: 3fyv6p
   linted: mdbwbq

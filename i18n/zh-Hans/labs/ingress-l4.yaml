@@ -457,13 +457,13 @@ still-pending/messages.menu.observed:
   linted: 0m5thm
   text: '{text}（地址：{address}）'
 still-pending/messages.menu.happened:
-  source: p3ggvj
-  linted: vb3trv
+  source: q7lp0z
+  linted: xhekfd
   text: 外部客户端没有收到 `{app}` 的响应。
 still-pending/messages.menu.next:
-  source: rxq1ut
-  linted: 9fchaf
-  text: 查看 `kubectl describe service {app}` 中的事件，再检查其中提到的对象。
+  source: ewuqlc
+  linted: izfeyl
+  text: 查看 `kubectl describe service {app}` 中的 `Selector`、`TargetPort`、`Endpoints` 和事件。
 still-pending/messages.news.expected:
   source: 64y07g
   linted: ahyr8x

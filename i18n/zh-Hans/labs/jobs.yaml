@@ -258,6 +258,18 @@ limited-job/messages.retries/pods.next:
   source: khmmk1
   linted: 1ows2j
   text: 阅读 `kubectl explain job.spec.template.spec.restartPolicy` 的说明。哪个值不会再去动失败的容器？
+limited-job/messages.retries/attempts.expected:
+  source: 2dxiez
+  linted: 4d9aen
+  text: 失败的批次重试 3 次，然后 Job 失败
+limited-job/messages.retries/attempts.happened:
+  source: fyko7t
+  linted: m5jwmo
+  text: 在三分钟的测试中，一个总是失败的批次重试了 {found} 次。
+limited-job/messages.retries/attempts.next:
+  source: 3uimzl
+  linted: jw8xy0
+  text: 看看 `kubectl get job thumbnails -o yaml`。还有哪个字段决定失败之后怎么办？
 limited-job/messages.deadline.expected:
   source: hihyvw
   linted: 83r7nk

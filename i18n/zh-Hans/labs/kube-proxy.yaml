@@ -49,9 +49,9 @@ node-local/messages.own-agent.happened:
   linted: 45fcp4
   text: '{found} 没有收到 `log-agent` 的响应。'
 node-local/messages.own-agent.next:
-  source: scfhdc
-  linted: laqlft
-  text: 在 `kubectl get pods -o wide` 中找到该客户端的节点。它与其他节点有什么不同？
+  source: 3cln8i
+  linted: jco6v6
+  text: 在 `kubectl get pods -o wide` 中找到该客户端的节点。那里有 Agent 吗？Service 指向的是 Agent 的端口吗？
 node-local/messages.never-leaves.expected:
   source: i38232
   linted: jrqmrl
@@ -175,9 +175,9 @@ rule-that-lasts/messages.open/services.happened:
   linted: 89zhfs
   text: '`crawler` 访问不了其他 Service 了。'
 rule-that-lasts/messages.open/services.next:
-  source: p6rl89
-  linted: 45lp0l
-  text: DNAT 之后，发往两个 Service 的数据包目的地址相同。规则放在哪里才能区分它们？
+  source: a7ih7g
+  linted: p1sy2z
+  text: 你的规则匹配的是哪个目的地址？DNAT 之后，发往两个 Service 的数据包目的地址相同。
 rule-that-lasts/phrases.reaches:
   source: isay3f
   linted: h5sjup
@@ -405,9 +405,9 @@ stale-node/messages.repaired/all.happened:
   linted: wc7tci
   text: '`worker-1` 发起的 12 条连接全部失败。'
 stale-node/messages.repaired/all.next:
-  source: se8dd1
-  linted: mkh05t
-  text: 替换 Pod 让情况更糟了。对比两个节点如何处理 Service 的地址。
+  source: v3l8ds
+  linted: gsmsmx
+  text: 对比两个节点如何处理 Service 的地址。
 stale-node/messages.neighbour.expected:
   source: 9xaio8
   linted: 1p9aqx

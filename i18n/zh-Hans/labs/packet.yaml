@@ -1345,6 +1345,10 @@ way-out/simplified.1:
   source: 4yxerb
   linted: 1fqxxr
   text: 豁免规则放在最前面，会连 kube-proxy 的链也一起跳过，所以真实节点上它排在那条链之后。
+way-out/simplified.2:
+  source: jiprit
+  linted: byap42
+  text: 在真实节点上，不带任何条件的规则也会对回环流量做地址伪装，可能导致 `kubectl exec` 无法使用。
 whole-trip/task:
   source: 4mjaf5
   linted: pf4don

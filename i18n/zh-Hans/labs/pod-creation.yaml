@@ -237,9 +237,9 @@ ten-broken-pods/messages.admission.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.admission.next:
-  source: 2ba84p
-  linted: kb4bm9
-  text: Pod 必须符合所在命名空间的规则。点击“提交配置”后的报错会指出是哪条规则，据此调整容器的 `resources`。
+  source: 76evl1
+  linted: 8wnot0
+  text: 点击“提交配置”后，查看这个命名空间的报错，其中指出了 Pod 哪个字段有误，或违反了哪条规则。
 ten-broken-pods/messages.scheduling.expected:
   source: 4p02s9
   linted: nwnxcp
@@ -249,9 +249,9 @@ ten-broken-pods/messages.scheduling.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.scheduling.next:
-  source: 83cj25
-  linted: 231ia6
-  text: 没有节点能满足 Pod 的要求。查看 `kubectl describe pod` 中的 FailedScheduling 事件，去掉它指出的那项要求。
+  source: 902m4z
+  linted: ckycib
+  text: 没有节点能满足 Pod 的要求。查看 `kubectl describe pod app -n {namespace}` 中的 FailedScheduling 事件。
 ten-broken-pods/messages.volumes.expected:
   source: 4p02s9
   linted: nwnxcp
@@ -261,9 +261,9 @@ ten-broken-pods/messages.volumes.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.volumes.next:
-  source: a927rg
-  linted: o749rc
-  text: 存储卷引用的对象不存在。把 FailedMount 事件与该命名空间中 `kubectl get configmaps` 的输出对照一下。
+  source: hjiysi
+  linted: 4sad2a
+  text: 把 `kubectl describe pod app -n {namespace}` 中的 FailedMount 事件与 `kubectl get configmaps -n {namespace}` 的输出对照一下。
 ten-broken-pods/messages.network.expected:
   source: 4p02s9
   linted: nwnxcp
@@ -285,9 +285,9 @@ ten-broken-pods/messages.image.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.image.next:
-  source: 7nze0o
-  linted: dfeilb
-  text: kubelet 获取不到镜像。查看 `kubectl describe pod` 中的事件，再检查镜像标签和 `imagePullPolicy`。
+  source: 4fi72n
+  linted: 4egacc
+  text: kubelet 获取不到镜像。查看 `kubectl describe pod app -n {namespace}` 中的事件，再检查镜像标签和 `imagePullPolicy`。
 ten-broken-pods/messages.init.expected:
   source: 4p02s9
   linted: nwnxcp
@@ -297,9 +297,9 @@ ten-broken-pods/messages.init.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.init.next:
-  source: sqz4m8
-  linted: 8mw9ws
-  text: 看看 Init 容器的命令，以及它在 `kubectl describe pod` 中的状态。这条命令有可能成功吗？
+  source: bvq1z6
+  linted: kykyow
+  text: 看看 Init 容器的命令，以及它在 `kubectl describe pod app -n {namespace}` 中的状态。这条命令有可能成功吗？
 ten-broken-pods/messages.start.expected:
   source: 4p02s9
   linted: nwnxcp
@@ -309,9 +309,9 @@ ten-broken-pods/messages.start.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.start.next:
-  source: 7kk4bs
-  linted: ucoit3
-  text: 运行时无法启动容器的命令。查看 `kubectl describe pod` 中的错误，并检查拼写。
+  source: 64g4nw
+  linted: lb58nb
+  text: 容器无法持续运行。在 `kubectl describe pod app -n {namespace}` 中查看它的命令和状态。
 ten-broken-pods/messages.readiness.expected:
   source: 4p02s9
   linted: nwnxcp
@@ -321,9 +321,9 @@ ten-broken-pods/messages.readiness.observed:
   linted: gz2ikf
   text: Pod 的状态：{status}
 ten-broken-pods/messages.readiness.next:
-  source: yum92l
-  linted: juemsm
-  text: 就绪探测失败了。查看 `kubectl describe pod` 中的 Unhealthy 事件，并检查探针的路径。
+  source: axwxu5
+  linted: sxxjpd
+  text: 容器在运行，但没有就绪。在 `kubectl describe pod app -n {namespace}` 中查看它的就绪探针和事件。
 ten-broken-pods/messages.same-intent.expected:
   source: kcndpk
   linted: jjt7f9

@@ -41,13 +41,13 @@ choose-a-backend/messages.reach/agent.expected:
   linted: nupnij
   text: flanneld 正常运行，并以集群 CIDR 作为它的网络
 choose-a-backend/messages.reach/agent.happened:
-  source: cztrfa
-  linted: pyqcj6
-  text: '`flanneld` 没有以集群 CIDR 作为网络正常运行。'
+  source: dm1wkf
+  linted: jd8l3f
+  text: '`flanneld` 没有以集群 CIDR 作为网络正常运行：{found}'
 choose-a-backend/messages.reach/agent.next:
-  source: rii6ji
-  linted: fk4iuf
-  text: 修正 `net-conf.json`。它必须是合法的 JSON，其中的 `Network` 必须保持原样。
+  source: 5pa5ip
+  linted: lgm971
+  text: 修正 `net-conf.json`。它必须是合法的 JSON，后端必须是 Flannel 支持的，`Network` 必须保持原样。
 choose-a-backend/messages.reach.expected:
   source: 2cp9dx
   linted: 9gmnp9

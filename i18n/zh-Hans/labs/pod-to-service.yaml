@@ -207,13 +207,13 @@ hairpin/messages.repaired/other.observed:
   linted: wfq8pz
   text: 同事的规则已经删除，但访问仍然超时
 hairpin/messages.repaired/other.happened:
-  source: qjhw1w
-  linted: 3r4zsd
-  text: 同事的规则已经删了，请求却仍然超时。
+  source: p7vs6s
+  linted: jdh0gp
+  text: 同事的规则已经删了，请求却仍然失败。
 hairpin/messages.repaired/other.next:
-  source: qx5mrn
-  linted: 4u9c4d
-  text: 数据包没有到达地址伪装规则。检查 POSTROUTING 是否仍会跳转到 KUBE-POSTROUTING。
+  source: 1xdc6m
+  linted: eb9jay
+  text: 执行 `ssh worker-1 iptables -t nat -S POSTROUTING`。数据包能到达 KUBE-POSTROUTING 吗？这条链还是原样吗？
 hairpin/messages.neighbour.expected:
   source: 63uooi
   linted: 2ebb1k
@@ -227,9 +227,9 @@ hairpin/messages.neighbour.happened:
   linted: 2izsd7
   text: '`client` 访问不了 Service 了。'
 hairpin/messages.neighbour.next:
-  source: x0oavt
-  linted: 6me0ck
-  text: Service 所需的某条规则不见了。重新开始，只删除同事添加的那条规则。
+  source: fgwu8j
+  linted: me2lml
+  text: 重新开始，只删除同事添加的那条规则。
 hairpin/phrases.new-pod-fails:
   source: u0jlz5
   linted: uup03e
@@ -432,9 +432,9 @@ split-by-hand/messages.responds.happened:
   linted: kx2zrl
   text: 测试这条链时发现：{found}。
 split-by-hand/messages.responds.next:
-  source: 71fkuc
-  linted: gtp3vc
-  text: 没有命中任何规则的连接会怎样？用 `iptables -t nat -F SHOP` 可以清空这条链再试。
+  source: 7u8mpt
+  linted: id0ehm
+  text: 每条连接都能命中规则吗？每条规则都指向某个 Pod 的地址和端口吗？用 `iptables -t nat -F SHOP` 可以清空这条链再试。
 split-by-hand/messages.shares.expected:
   source: g4m478
   linted: nv4unu

@@ -878,6 +878,22 @@ database-down/messages.errors-end.next:
   source: baxev1
   linted: 3y1rjd
   text: 把就绪探针的 `successThreshold` × `periodSeconds` 与 10 秒比一比。
+database-down/messages.never-ready.expected:
+  source: 5omrp2
+  linted: r1ee5w
+  text: 数据库正常时 Pod 就绪
+database-down/messages.never-ready.observed:
+  source: y5fosf
+  linted: s7dwgl
+  text: 有些 Pod 在数据库中断之前就未就绪
+database-down/messages.never-ready.happened:
+  source: 2rjpfd
+  linted: 229f63
+  text: 早在数据库中断之前，就有 Pod 未就绪。
+database-down/messages.never-ready.next:
+  source: l9q54m
+  linted: t4vp3y
+  text: 在 `kubectl get events --field-selector reason=Unhealthy` 中查看探针的报错，并检查探针的延迟设置。
 database-down/messages.slow-return.expected:
   source: xf4xpy
   linted: 7s5mtu
@@ -1812,9 +1828,9 @@ four-mechanisms/messages.unready.observed:
   linted: 63n8pj
   text: 它一直没有就绪
 four-mechanisms/messages.unready.next:
-  source: 5nlx82
-  linted: 57pv21
-  text: 在 `kubectl describe pod` 中查看就绪探针或启动探针的报错。
+  source: 33ke0n
+  linted: gbtd63
+  text: 在 `kubectl get events --field-selector reason=Unhealthy` 中查看它的就绪探针或启动探针的报错。
 four-mechanisms/phrases.on-port:
   source: 4jnevo
   linted: 1gmop2

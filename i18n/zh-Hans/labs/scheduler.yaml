@@ -1614,9 +1614,9 @@ stuck-pending/messages.big.happened:
   linted: zryggt
   text: '`big` 没有运行。'
 stuck-pending/messages.big.next:
-  source: dfcoqe
-  linted: h8u2az
-  text: 没有哪个节点的可分配 CPU 超过 4 个。把资源请求与 Pod 上方的注释对比一下。
+  source: 3d0f1k
+  linted: b22ddp
+  text: 在 `kubectl describe pod big` 中查看它的事件，再把资源请求与 Pod 上方的注释对比一下。
 stuck-pending/messages.trainer.expected:
   source: 5c8ew9
   linted: tfvk7y
@@ -1662,9 +1662,9 @@ stuck-pending/messages.release.happened:
   linted: wr6f5b
   text: '`release` 没有运行。'
 stuck-pending/messages.release.next:
-  source: rpb1dm
-  linted: 8su6o8
-  text: 这个 Pod 没有 FailedScheduling 事件。先看 `kubectl get pods` 输出中它的 STATUS，再看它的 spec。
+  source: 7jx1fv
+  linted: 1xgfdi
+  text: 先看 `kubectl get pods` 输出中它的 STATUS，再看它的 spec。
 stuck-pending/messages.cache.expected:
   source: 5c8ew9
   linted: tfvk7y
@@ -1674,9 +1674,9 @@ stuck-pending/messages.cache.happened:
   linted: g8dje8
   text: '`cache` 没有运行。'
 stuck-pending/messages.cache.next:
-  source: fyk3u4
-  linted: 5zlg29
-  text: 没有节点与选择器匹配。对照 `kubectl get nodes --show-labels` 的输出检查拼写。
+  source: likgyr
+  linted: kwl8px
+  text: 在 `kubectl describe pod cache` 中查看它的事件，再把它的选择器与 `kubectl get nodes --show-labels` 的输出对比一下。
 stuck-pending/messages.big/intent.expected:
   source: mdrln3
   linted: kxrx4d

@@ -486,9 +486,9 @@ move-the-database/messages.moved.happened:
   linted: w9woul
   text: 旧机器关机后，所有连接都失败了。
 move-the-database/messages.moved.next:
-  source: n5rqml
-  linted: q1o031
-  text: Service 没有指向新 Pod。执行 `sh move.sh`，查看 `kubectl get endpointslices`，再把缺少的步骤补进脚本。
+  source: 4p4shz
+  linted: 2g2ejh
+  text: 执行 `sh move.sh`，再执行 `kubectl get endpointslices`。其中有哪一个列出了新 Pod 的地址和端口吗？
 move-the-database/messages.moved/half.expected:
   source: 1cnqkw
   linted: u6j6sf

@@ -527,9 +527,9 @@ kept-connections/messages.visitors.happened:
   linted: q8rdbj
   text: '`visitors` 在滚动更新期间丢了请求。'
 kept-connections/messages.visitors.next:
-  source: jbdwxr
-  linted: 95i4vl
-  text: 有新连接没找到正在监听的 Pod。在这轮测试中，看看当时 Pod 是在启动还是在停止。
+  source: lnl6s2
+  linted: jijy37
+  text: 在这轮测试中，看看丢失这些连接的 Pod 当时是在启动还是在停止。
 kept-connections/messages.clean-exit.expected:
   source: ybhh3d
   linted: 646pzx
@@ -1131,6 +1131,10 @@ silent-hook/messages.no-binary.observed:
   source: 4p38rl
   linted: ifgzn9
   text: '{lost} 个请求失败'
+silent-hook/messages.no-binary.happened:
+  source: lyce1j
+  linted: x0s5nx
+  text: 这个镜像里既没有 `sleep`，也没有 shell，所以 `exec` 钩子没有可以用来等待的程序。
 silent-hook/messages.no-binary.next:
   source: h5tsxi
   linted: 7ppe3m

@@ -123,11 +123,17 @@ bit:
   linted: p7eetc
   text: 第 {number} 位是 {value}：{move}
 prefixBits:
-  stale: j9dm91
+  source: j9dm91
+  linted: t038xd
+  text: 前缀
 hostBits:
-  stale: up5x4x
+  source: up5x4x
+  linted: vf5gb2
+  text: 可变位
 subnetOf:
-  stale: vt8bb6
+  source: vt8bb6
+  linted: 84x63f
+  text: 子网：{count} 个地址
 refused:
   source: r2spl7
   linted: bwjb94

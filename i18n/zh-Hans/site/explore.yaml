@@ -39,7 +39,9 @@ remove:
   linted: 3g1gjn
   text: 移除
 drag:
-  stale: 0pzics
+  source: 0pzics
+  linted: vjwkkk
+  text: 拖动
 was:
   source: z99h84
   linted: vlw3b2

@@ -234,6 +234,54 @@ balanceShort:
   source: 031z73
   linted: 6mi58g
   text: 均衡
+connections:
+  source: de6hnq
+  linted: r0t15b
+  text: '{count} 条连接'
+left:
+  source: fcwjn5
+  linted: 66mh2w
+  text: 剩 {count} 条
+takes:
+  source: wl5hcf
+  linted: t27u2u
+  text: 接下 {percent}%
+noRuleMatches:
+  source: zwqnvv
+  linted: y3dcxi
+  text: 没有规则匹配
+hasNoRule:
+  source: psy12w
+  linted: wkvofx
+  text: 没有规则指向这里
+asks:
+  source: 0bveb3
+  linted: o0iisb
+  text: '{name} 查询'
+forwards:
+  source: 3o609u
+  linted: 82fzck
+  text: 转发
+noRecord:
+  source: kjbeg6
+  linted: 9zg9t5
+  text: 没有记录
+timeout:
+  source: ou0fqg
+  linted: l4f9fj
+  text: 超时
+writeWaits:
+  source: o7wi4l
+  linted: acwn8j
+  text: 写入等待 {millis} 毫秒
+replyOf:
+  source: 14czn8
+  linted: vxegtn
+  text: 来自 {names} 的响应
+millis:
+  source: zlt1fq
+  linted: l56w22
+  text: '{millis} 毫秒'
 missing.address:
   source: w4f9z6
   linted: k1g94a

@@ -523,9 +523,13 @@ removed:
   linted: 4d97fx
   text: 已移除
 stillSends:
-  stale: adoaul
+  source: adoaul
+  linted: 1nz3ip
+  text: kube-proxy 仍把请求发到这里
 sendsElsewhere:
-  stale: 9jnz92
+  source: 9jnz92
+  linted: wsb81u
+  text: 发往其他 Pod
 goalKill:
   source: 91067r
   linted: uqvjxn
