@@ -27,7 +27,7 @@ interface ProbeEndpoint {
   readonly scheme: "HTTP" | "HTTPS";
 }
 
-/** An empty host stands for the Pod's address. Source: kubeadm util/staticpod, getProbeAddress. */
+/** An empty host stands for the Pod's address. Source: kubeadm, getProbeAddress. */
 function securePort(port: number): Component["endpoint"] {
   return (flag) => ({ host: (flag("bind-address") ?? "").replace(/^(?:0\.0\.0\.0|::)$/, ""), port, scheme: "HTTPS" });
 }
