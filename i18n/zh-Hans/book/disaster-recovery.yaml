@@ -3,12 +3,14 @@ meta.description:
   linted: 6j5gvo
   text: 灾难恢复为什么要用两地三中心，怎样让集群跨这些中心部署或故障转移到第二个集群，以及怎样从备份恢复 etcd。
 (top):
-  source: hhjolr
-  linted: i7owoh
+  source: y7alr1
+  linted: 49qn0i
   text: |-
     为了防火灾，你把集群分布在两个数据中心。后来其中一个真的起火了。另一个毫发无损，集群却拒绝一切修改。那要第二个中心有什么用？
 
     [[1]]
+
+    多副本只防得住不会同时波及所有副本的故障，**灾难恢复**（disaster recovery）就是为其余那些故障准备的预案。我们要让一份预案经历三场灾难：火灾、洪水和出错的脚本。每一场都会攻破为上一场设下的防线。
 (top)/explorable1.title:
   source: rskglx
   linted: h1n7pv
@@ -54,26 +56,44 @@ meta.description:
   linted: il8zkl
   text: '**仍然可以写入**。无论失去哪个中心，都还有三个成员。'
 place-the-etcd-members:
-  source: d85gsc
-  linted: bweyu7
+  source: x1iyvi
+  linted: 9s7nwx
   text: |-
-    ## 两座城市，三个数据中心
+    ## 火灾：两座城市，三个数据中心
 
-    多副本防不住同时波及所有副本的故障，**灾难恢复**（disaster recovery）就是为这类故障准备的预案。火灾毁掉的是一栋楼，洪水或地震却可能毁掉一座城市。所以有一种常见的布局叫作**两地三中心**：同城建两个数据中心，异地再建一个（000-18）。
+    火灾之后没有了多数派，因为只有两个中心时，总有一个占了至少一半的 etcd 成员。所以还需要第三个中心，而洪水或地震可能毁掉整座城市，它就得建在远处。这种布局叫作**两地三中心**：一个生产中心、一个同城灾备中心和一个异地灾备中心（000-18）。
+
+    为什么不让每个中心都彼此远离？因为距离越远，延迟越高，而写入要等副本确认。
 
     [[1]]
 
-    为什么不把灾备中心都放到异地？因为距离越远，延迟越高。同城往返只要一两毫秒，写入等得起副本的确认，数据也就不会丢。相距很远的城市之间往返要几十毫秒，而且如果写入要等对方，链路一断就会卡住。所以异地的副本通常会落后一些。
+    在同一座城市里，写入等得起副本的确认，数据也就不会丢，这叫**同步复制**（synchronous replication）。城市之间则要等几十毫秒，而且链路一断，所有写入都会卡住。所以异地的副本通常是**异步**（asynchronous）的：每次写入，它都稍晚一些才收到。
 
     :::source
 
     课程笔记把这种布局称为“两地三中心”，包括生产中心、同城灾备中心和异地灾备中心（000-18）。笔记预告了 Kubernetes 如何与之对应，却没有下文，所以本章是重新整理的（000-19）。笔记依靠的是 etcd 的“高可用、强一致性”，但这只能保障集群状态，保障不了应用数据（000-20）。split brain 即“脑裂”，snapshot 即“快照”。
 
     :::
+place-the-etcd-members/explorable1.title:
+  source: paqxeo
+  linted: emlpfe
+  text: 一次写入要跑多远？
+place-the-etcd-members/explorable1.caption:
+  source: rd477z
+  linted: txq0ir
+  text: 成员 1 是领导者，需要另外两个成员响应。再试试失去中心 2。
+place-the-etcd-members/explorable1.alt:
+  source: 0vgy7m
+  linted: 1q1gio
+  text: 同城的四个成员几毫秒内就确认了写入，这时写入还远没有到达异地的第五个成员。四个中有两个宕机时，写入就要等异地成员的响应。
 place-the-etcd-members/explorable1.controls.down.label:
   source: hpvqn4
   linted: cr5xf2
   text: 中心 2 宕机
+place-the-etcd-members/explorable1.pictures.0.label:
+  source: df2xb9
+  linted: d3mczs
+  text: 1500 公里
 place-the-etcd-members/explorable1.pictures.0.cities.0.label:
   source: a6m70s
   linted: bzwe4o
@@ -94,36 +114,44 @@ place-the-etcd-members/explorable1.pictures.0.cities.1.sites.0.label:
   source: vhm91t
   linted: 4fewr0
   text: 中心 3
+place-the-etcd-members/explorable1.results.0.text:
+  source: mhl22c
+  linted: bi7hko
+  text: '**<<waitMillis>> 毫秒后在同城得到确认**。异地成员随后跟上。'
+place-the-etcd-members/explorable1.results.1.text:
+  source: 3q0xgz
+  linted: mwtzuy
+  text: '**<<waitMillis>> 毫秒后才得到确认**，因为现在要算上异地成员才够多数派。'
 stretched-cluster:
-  source: nko1bv
-  linted: 30zqmz
+  source: soeux5
+  linted: jp5hgd
   text: |-
-    ## 跨站点集群：一栋楼遭灾也扛得住
+    ### 一个集群，横跨三个中心
 
-    在这种布局下，Kubernetes 该怎样部署？它没有表示数据中心的对象，只能看到节点的可用区标签（000-19）。不过，一个**跨站点集群**（stretched cluster）可以在三个中心都有节点。失去任何一个中心，它都无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个中心](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能[构成多数派](./etcd.mdx#members-and-sites)。
+    Kubernetes 没有表示数据中心的对象，只能看到节点的可用区标签（000-19）。不过，一个**跨站点集群**（stretched cluster）可以在三个中心都有节点。任何一个中心起火，它都无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个中心](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能[构成多数派](./etcd.mdx#members-and-sites)。只有同城的一个中心宕机（000-24），或者异地成员当上了领导者，写入才要跑这一趟远路。
+fail-over-to-another-city:
+  source: osmv8v
+  linted: 4gu1pg
+  text: |-
+    ## 洪水：第二个集群
 
-    开头的例子之所以需要第三个中心，原因就在这里，尽管那里只有一个成员。那么，每次写入都得跑这么远吗？
+    这样的速度是有代价的。写入之所以快，是因为多数派全在这一座城市。可要是这座城市被淹了呢？
 
     [[1]]
 
-    通常不用，因为同城的四个成员自己就能构成多数派。只有同城的一个中心宕机（000-24），或者异地成员当上了领导者，每次写入才要跑这一趟远路。但这样的速度是有代价的：多数派全在这一座城市。
-
-    [[2]]
-fail-over-to-another-city:
-  source: c0n4mq
-  linted: vj0ob5
-  text: |-
-    ## 第二个集群：整座城市遭灾也扛得住
-
-    一个集群只有一个多数派，所以无论怎样布局，总有一座城市是丢不起的。要应对这种情况，异地得有第二个集群。即使第一个集群在那里还留着一个成员，两个集群也互不依赖，所以有两样东西要各存一份。
+    一个集群只有一个多数派，所以无论怎样布局，总有一座城市是丢不起的。异地得有第二个独立的集群，并且有两样东西要自己存一份。
 
     **对象**。把同样的清单提交到两个集群，并暂停备用集群的定时任务，否则任务会执行两遍。用 `kubectl get -o yaml` 导出只是下策：导出的文件里有未加密的 Secret，还有到了别的集群可能无效的值，比如 Service 的 `clusterIP`。
 
-    **数据**。顾客的订单不在任何 Kubernetes 对象里（000-20），所以 etcd 的复制帮不上忙。数据库得自己复制：从接受写入的**主库**（primary），复制到另一座城市只读的**从库**（replica）。
+    **数据**。顾客的订单不在任何 Kubernetes 对象里（000-20），所以数据库得自己复制：从接受写入的**主库**（primary），复制到另一座城市只读的**从库**（replica）。
 fail-over-to-another-city/explorable1.title:
   source: 4o73e6
   linted: p6sppo
   text: 集群能扛住哪种灾难？
+fail-over-to-another-city/explorable1.caption:
+  source: csy9hm
+  linted: b4jcgq
+  text: 调整成员的分布。有没有哪种布局，失去任何一座城市都扛得住？
 fail-over-to-another-city/explorable1.alt:
   source: xbz3b1
   linted: nes4h8
@@ -185,12 +213,12 @@ fail-over-to-another-city/explorable1.results.3.text:
   linted: 8yex0z
   text: '**失去了多数派**。无论怎样分配成员，多数派总在某一个城市，一旦失去这个城市，所有写入都会停止。'
 failover:
-  source: 6lvnqn
-  linted: qf8g9g
+  source: tt8kk9
+  linted: vt6iy2
   text: |-
-    ## 故障转移：隔离、提升、切换
+    ### 故障转移：隔离、提升、切换
 
-    失去城市 A 之后，你把从库变成主库，这叫作**故障转移**（failover）。可如果城市 A 只是停电，后来又恢复了呢？
+    失去城市 A 之后，你把从库变成主库，这叫作**故障转移**（failover）。可如果洪水退去，城市 A 又恢复了供电呢？
 
     [[1]]
 
@@ -198,7 +226,7 @@ failover:
 
     1. **强制隔离**（fence）旧主库：确保它无法再接受写入，比如切断它的电源或网络。
     2. 把从库**提升**（promote）为主库。Redis 的命令是 `redis-cli replicaof no one`。清单也要一并修改，否则下次重启它又会变回从库。
-    3. **切换**（switch）流量：把域名指向另一个城市。这一步如果做早了，用户访问到的就是只读的数据库。
+    3. **切换**（switch）流量：把域名指向另一个城市。这一步如果做早了，顾客访问到的就是只读的数据库。
 
     给 Service 加上注解 `external-dns.alpha.kubernetes.io/hostname=NAME`，附加组件 **ExternalDNS** 就会完成第三步。在真实集群上，0.22 及以后的版本要去掉注解键中的 `alpha.`；如果 DNS 记录是失联的集群创建的，还要转移这条记录的所有权。
 
@@ -208,13 +236,13 @@ failover/explorable1.title:
   linted: pwzd75
   text: 城市 A 恢复了
 failover/explorable1.caption:
-  source: xwz6ix
-  linted: 5ziip4
-  text: 城市 B 的从库已经提升为主库。先强制隔离旧主库，再试一次。
+  source: oggmbz
+  linted: qann4j
+  text: 每个横条表示一座城市的数据库担任的角色。再试试强制隔离旧主库。
 failover/explorable1.alt:
-  source: ayjcqp
-  linted: blz535
-  text: 不做强制隔离，两座城市的数据库都会接受订单。做了隔离，就只有城市 B 的数据库接受。
+  source: kjz7ht
+  linted: x9kr9x
+  text: 城市 A 发生故障，城市 B 的从库提升为主库。城市 A 恢复供电后，两个数据库都是主库，除非事先强制隔离了旧主库。
 failover/explorable1.controls.fenced.label:
   source: vfomvj
   linted: sd6uzp
@@ -227,6 +255,34 @@ failover/explorable1.pictures.0.rows.1.label:
   source: mijigw
   linted: aubi3k
   text: 城市 B
+failover/explorable1.pictures.0.marks.0.label:
+  source: en9kyl
+  linted: 5bopb5
+  text: 洪水
+failover/explorable1.pictures.0.marks.1.label:
+  source: dqwpnh
+  linted: t9nzwr
+  text: 提升
+failover/explorable1.pictures.0.marks.2.label:
+  source: guw4z9
+  linted: o7ad57
+  text: 恢复供电
+failover/explorable1.pictures.0.bars.0.label:
+  source: fiir5y
+  linted: b2plpf
+  text: 关闭
+failover/explorable1.pictures.0.bars.1.label:
+  source: d1jdmx
+  linted: 35eill
+  text: 第二个主库
+failover/explorable1.pictures.0.bars.2.label:
+  source: viwyr8
+  linted: i2iqcm
+  text: 主库
+failover/explorable1.pictures.0.bars.3.label:
+  source: djcf0m
+  linted: yjfi26
+  text: 从库
 failover/explorable1.results.0.text:
   source: 6b7fa2
   linted: 24pr0k
@@ -236,67 +292,183 @@ failover/explorable1.results.1.text:
   linted: eacs89
   text: '**只有一个主库**。在你把城市 A 的数据库改成从库之前，那边一直保持关闭。'
 restore-a-backup:
-  source: irvwl7
-  linted: 25j0hp
+  source: rb9oes
+  linted: sg8fn6
   text: |-
-    ## 生产环境：所有副本都错了，还有备份
+    ## 出错的脚本：备份
 
-    有一种灾难根本不需要起火。脚本删掉价目表后，三个中心很快就一致认定它没了。只有备份才能挽回。每个数据库都需要自己的备份，集群也一样。
+    脚本删掉了你的价目表，复制机制尽职尽责：几毫秒之内，三个中心就一致认定它没了。这时，只有**不**跟着更新的那份数据才能挽回，这就是备份。每个数据库都需要自己的备份，集群的备份则是 [etcd 快照](./etcd.mdx#snapshot-and-restore)。
+
+    [[1]]
+
+    恢复不是撤销按钮，它会让一切都退回去，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
+restore-a-backup/explorable1.title:
+  source: rp275l
+  linted: qse41b
+  text: 恢复会让整个集群退回去
+restore-a-backup/explorable1.caption:
+  source: n71j3q
+  linted: d4fz0b
+  text: ConfigMap `prices` 被误删了。也留意一下 `offers`，它是快照之后才创建的。
+restore-a-backup/explorable1.alt:
+  source: zj0bqw
+  linted: umwjj8
+  text: 先做快照，再创建 offers，然后删除 prices。恢复 etcd 期间，API 服务器不可用。恢复之后，prices 回来了，offers 却没了。
+restore-a-backup/explorable1.pictures.0.rows.0.label:
+  source: 1sxz3y
+  linted: g2epyf
+  text: prices
+restore-a-backup/explorable1.pictures.0.rows.1.label:
+  source: oikm6b
+  linted: 6g8ytu
+  text: offers
+restore-a-backup/explorable1.pictures.0.rows.2.label:
+  source: jvvqzy
+  linted: 4ri89c
+  text: API 服务器和 etcd
+restore-a-backup/explorable1.pictures.0.marks.0.label:
+  source: x8l1y3
+  linted: 0iiji7
+  text: 快照
+restore-a-backup/explorable1.pictures.0.marks.1.label:
+  source: i6m3fh
+  linted: di5xb1
+  text: 误删
+restore-a-backup/explorable1.pictures.0.marks.2.label:
+  source: 228i5q
+  linted: 4aa4ra
+  text: 恢复
+restore-a-backup/explorable1.pictures.0.bars.0.label:
+  source: p8glmw
+  linted: 7it7up
+  text: 存在
+restore-a-backup/explorable1.pictures.0.bars.1.label:
+  source: 56bagg
+  linted: hkzkwm
+  text: 已删除
+restore-a-backup/explorable1.pictures.0.bars.2.label:
+  source: 3yl73p
+  linted: 3xz7l6
+  text: 不存在
+restore-a-backup/explorable1.pictures.0.bars.3.label:
+  source: f5d2hi
+  linted: dovz4z
+  text: 运行中
+restore-a-backup/explorable1.pictures.0.bars.4.label:
+  source: 41fk2g
+  linted: vff8ny
+  text: 已停止
+restore-a-backup/explorable1.results.0.text:
+  source: 66dyc0
+  linted: oqlaon
+  text: '**`prices` 回来了，`offers` 却丢了**，快照之后的其他改动也都一样。'
 rpo-and-rto:
-  source: wa88pb
-  linted: rwkk3w
+  source: neqeax
+  linted: 2wl3tw
   text: |-
-    ## RPO 与 RTO：灾难的代价
+    ## RPO 与 RTO：每场灾难的代价
 
-    这样的预案够不够好？要看两个指标。**RPO**（恢复点目标）是指最多允许丢失最近多长时间的数据，**RTO**（恢复时间目标）是指允许服务中断多久。假设从库落后一分钟，每一步用两分钟，客户端最多把旧的 DNS 响应缓存五分钟（即 TTL）：
+    预案扛过了三场灾难，但它够不够好？要看两个指标。**RPO**（恢复点目标）是指最多允许丢失最近多长时间的数据，**RTO**（恢复时间目标）是指允许服务中断多久。
 
-    [[1]]
+    | 灾难 | 防线 | 丢失的数据（RPO） | 中断时间（RTO） |
+    | --- | --- | --- | --- |
+    | 火灾 | 跨站点集群 | 无 | 一次选举，再加上重建丢失的 Pod |
+    | 洪水 | 第二个集群 | 从库落后的部分 | 三个步骤，再加上 DNS 的 TTL |
+    | 出错的脚本 | 备份 | 上次备份之后的全部数据 | 恢复所需的时间 |
 
-    复制延迟越小，丢失的数据就越少。要缩短中断时间，就把这些步骤自动化，并调低 TTL。
+    假设从库落后一分钟，故障转移的每一步用两分钟，客户端把旧的 DNS 响应缓存五分钟。那么一场洪水的代价就是丢失一分钟的订单，服务中断十一分钟。想做得更好，就要减小复制延迟，把这些步骤自动化，并调低 TTL。但表中哪一行都代替不了另一行，所以三个中心、两个集群和一份备份，一样都不能少。
 back-up:
-  source: 2ggdkq
-  linted: n8zl0q
+  source: lkrssx
+  linted: ty0npl
   text: |-
-    ### 备份
+    ## 生产环境：备份 etcd
 
-    集群的对象都保存在 etcd 中，所以备份首先要做[快照](./etcd.mdx#snapshot-and-restore)。etcd 要求出示[它自己的 CA 签发的证书](./certificates.mdx#etcd-ca)，所以下面的脚本在节点上运行，你可能要先在那里安装 `etcdctl`：
+    etcd 要求出示[它自己的 CA 签发的证书](./certificates.mdx#etcd-ca)，所以下面的脚本在节点上运行，你可能要先在那里安装 `etcdctl`：
 
     [[1]]
 
-    创建价目表，然后运行脚本：
-
-    [[2]]
-
-    备份的另一半是那个归档文件，这一半常常被人忘记。其中有各个 CA 的密钥，没有它们，恢复出来的集群连自己的节点都不认。两个文件都要复制到这台机器之外，并像 root 密码一样妥善保管。两者都不包含卷里的数据。如果[加密了 Secret](./secrets.mdx#in-etcd)，加密密钥要放在 `/etc/kubernetes` 之外，并备份到别处。
+    归档文件中有各个 CA 的密钥，没有它们，恢复出来的集群连自己的节点都不认。两个文件都要复制到这台机器之外，像 root 密码一样妥善保管，每次升级后还要重新生成。两者都不包含卷里的数据。如果[加密了 Secret](./secrets.mdx#in-etcd)，加密密钥要放在 `/etc/kubernetes` 之外，并备份到别处。
 restore:
-  source: h4eanp
-  linted: pvdunt
+  source: cpdztg
+  linted: t65642
   text: |-
-    ### 恢复
-
-    备份之后工作照常进行，又多了一个 ConfigMap `offers`。接着就出事了：
-
-    [[1]]
+    ## 生产环境：恢复 etcd
 
     **下面的命令只适用于单个成员**。如果有多个成员，而损坏的只是少数，[替换它们](./etcd.mdx#replace-a-member)即可。否则就要停掉所有成员和所有 API 服务器，在每个成员上恢复同一份快照，并[用参数指明其他成员](https://etcd.io/docs/v3.6/op-guide/recovery/)。
 
-    这里要用到 etcd 发布包中的 `etcdutl`。先把快照复制回节点，停掉 etcd 和 API 服务器，再把旧的数据目录挪开：
+    [[1]]
+
+    误删之后，先把快照复制回节点，再执行第 1 步和第 2 步：
 
     [[2]]
 
-    要恢复到原来的路径。如果改清单，让它指向别的目录，下一次升级时它又会指回旧数据。
+    第 3 步和第 4 步要用到 etcd 发布包中的 `etcdutl`：
 
     [[3]]
 
-    中间几个参数沿用 `etcd.yaml` 中的成员名称和地址。不加的话，这个成员会登记为 `localhost`，其他成员就无法加入。最后两个参数会让控制器和 kubelet 重新读取全部数据，不再沿用缓存。只有恢复成功，脚本才会重新启动两个 Pod，否则 etcd 会以空数据启动：
+    中间几个参数沿用 `etcd.yaml` 中的成员名称和地址。不加的话，这个成员会登记为 `localhost`，其他成员就无法加入。最后两个参数会让控制器和 kubelet 重新读取全部数据，不再沿用缓存。
 
     [[4]]
 
-    等一分钟让控制平面启动，再看看它记得什么：
+    一分钟后，`prices` 回来了：
 
     [[5]]
-
-    `prices` 回来了，`offers` 却丢了，因为它是快照之后才创建的。一切都回到了那一刻，包括权限和 kubeadm 自身的配置，所以每次升级后都要重新做快照。还要定期演练恢复，否则你既不知道备份能不能用，也不知道会停机多久。
+restore/figure1.caption:
+  source: tiy3m2
+  linted: 2p7133
+  text: 趁 etcd 和 API 服务器停止时更换数据目录。
+restore/figure1.alt:
+  source: mme5vt
+  linted: sdtc8a
+  text: 把 etcd 和 API 服务器的清单移到 /root。挪开数据目录，用快照生成新的目录，再把清单移回去。
+restore/figure1.boxes.running.label:
+  source: j4uegq
+  linted: akgkel
+  text: manifests/
+restore/figure1.boxes.running.note:
+  source: 5dgpij
+  linted: wuhj6t
+  text: 两者都运行
+restore/figure1.boxes.parked.note:
+  source: oq9xzv
+  linted: ioyv6d
+  text: 两者都停止
+restore/figure1.boxes.started.label:
+  source: j4uegq
+  linted: akgkel
+  text: manifests/
+restore/figure1.boxes.started.note:
+  source: 5dgpij
+  linted: wuhj6t
+  text: 两者都运行
+restore/figure1.boxes.old.note:
+  source: kpn6gy
+  linted: cl58j0
+  text: 误删后的数据
+restore/figure1.boxes.data.note:
+  source: 2yia0m
+  linted: 2l00zk
+  text: etcd 的数据
+restore/figure1.boxes.snapshot.note:
+  source: ww1l6q
+  linted: 3wjjm5
+  text: 快照
+restore/figure1.arrows.0.step:
+  source: 9axnp1
+  linted: 8pfgoi
+  text: 移走 etcd 和 API 服务器的清单，让 kubelet 停掉两者。
+restore/figure1.arrows.1.step:
+  source: phpbzw
+  linted: 8zam9b
+  text: 把旧的数据目录挪开。
+restore/figure1.arrows.2.step:
+  source: y0wx86
+  linted: jatd8d
+  text: 把快照恢复到原来的路径。换用别的路径只能管一时，下一次升级又会让 etcd 指回旧数据。
+restore/figure1.arrows.3.step:
+  source: zctpx2
+  linted: bp98sc
+  text: 恢复成功后才能把清单移回去，否则 etcd 会以空数据启动。
 troubleshooting:
   source: 3eg508
   linted: czkq80

@@ -42,50 +42,42 @@ meta.description:
   linted: 701mj3
   text: '**<<sent>> 条连接全部成功**。这个节点知道那个 Pod 已经不在了。'
 when-kube-proxy-stops:
-  source: xrg6cf
-  linted: 973nh0
+  source: rnihcp
+  linted: vh17k7
   text: |-
     ## 过时规则：kube-proxy 停止之后
 
     两个节点之所以会不一致，是因为 Service 并不是一台居中转发的机器。它的 ClusterIP 是**虚拟 IP**（virtual IP），不属于任何主机，Pod 来来去去，它始终不变（003-71、003-73、003-191、004-74、004-75）。这个地址能用，全靠客户端所在的节点[把每个包的目的地址改写](./packet.mdx#dnat)成某个 Pod 的地址（003-72、003-98、003-176）。所以，每个节点都得有一份涵盖所有 Service 的规则。
 
-    kube-proxy 的工作就是让这份规则保持最新（004-76）。它监听 Service 和 EndpointSlice，一有变化，就更新内核中 ClusterIP 和节点端口的规则（003-76、003-80、003-82、004-77）。
+    kube-proxy 的工作就是让这份规则保持最新（004-76）。它监听 Service 和 EndpointSlice，一有变化，就更新内核中 ClusterIP 和节点端口的规则（003-76、003-80、003-82、004-77）。既然数据包并不经过 kube-proxy，它停了会怎样？
 
     [[1]]
 
-    既然数据包并不经过 kube-proxy，它停了会怎样？
+    起初什么事也没有，因为规则还留在内核里。但随着集群变化，它们就成了**过时规则**（stale rules），这时 kube-proxy 也许已经停了好几天。已删除的 Pod 照样分到连接，新 Pod 一条也分不到，新 Service 则无法访问。只有直接访问 Pod 地址不受影响，因为这用不到规则。
+
+    开头的故障正是这样来的。在这里，起因是 kube-proxy 的配置中拼错了一个词，此后 Service `shop` 的 Pod 又全部换过了：
 
     [[2]]
 
-    起初什么事也没有，因为规则还留在内核里。但随着集群变化，它们就成了**过时规则**（stale rules），开头的故障正是这样来的。已删除的 Pod 照样分到连接，新 Pod 一条也分不到，新 Service 则无法访问。直接访问 Pod 地址则不受影响，因为这用不到规则。
-
-    可见，故障可能在起因出现几天之后才暴露。为了亲眼看到它，我们先创建 Service `shop`，再在配置中故意拼错一个词，弄坏一个节点的 kube-proxy：
+    只有 `worker-2` 失败了，那就去看它的 kube-proxy：
 
     [[3]]
 
-    换掉 Service 的 Pod，然后分别从两个工作节点访问它：
-
-    [[4]]
-
-    只有 `worker-2` 失败了，那就去看它的 kube-proxy：
-
-    [[5]]
-
     如果 Pod 不断崩溃，日志里会写明原因。如果某个节点上根本没有这个 Pod，就对比 DaemonSet 的节点选择器和节点的标签。无论哪种情况，你只需修好 kube-proxy，规则由它来修：
 
-    [[6]]
+    [[4]]
 when-kube-proxy-stops/explorable1.title:
   source: aayfsc
   linted: 754fkd
   text: kube-proxy 停了，规则还在
 when-kube-proxy-stops/explorable1.caption:
-  source: q2dte0
-  linted: valofs
-  text: 对比节点上的规则和 API 中的 EndpointSlice，再看看前一步和后一步。
+  source: rdmdgv
+  linted: d6jiqo
+  text: 这是一个节点上该 Service 的规则。再看看前一步和后一步。
 when-kube-proxy-stops/explorable1.alt:
-  source: fipd1d
-  linted: wc9w1p
-  text: kube-proxy 停止后，内核中的规则仍指向 Pod。这个 Pod 一被替换，规则就落空了，直到 kube-proxy 恢复并重写规则。
+  source: 4xzooe
+  linted: zo6l57
+  text: kube-proxy 停止后，三条规则仍指向三个 Pod。第一个 Pod 一被替换，它的规则就落空了，新 Pod 则没有规则，直到 kube-proxy 恢复并重写规则。
 when-kube-proxy-stops/explorable1.controls.step.label:
   source: ez5032
   linted: tr1uol
@@ -95,44 +87,42 @@ when-kube-proxy-stops/explorable1.controls.step.options.0.label:
   linted: fyn97l
   text: kube-proxy 停止
 when-kube-proxy-stops/explorable1.controls.step.options.1.label:
-  source: 44rvz7
-  linted: 6ja6v8
-  text: 替换 Pod
+  source: 7uu6o3
+  linted: r12i36
+  text: 替换一个 Pod
 when-kube-proxy-stops/explorable1.controls.step.options.2.label:
   source: eqpgtc
   linted: ms9nat
   text: kube-proxy 恢复
 when-kube-proxy-stops/explorable1.results.0.text:
-  source: 4w70hr
-  linted: 5ge11v
-  text: '**规则过时了**。EndpointSlice 里已是新 Pod，规则里却还是旧 Pod 的地址。'
+  source: tv8k34
+  linted: 9vbeao
+  text: '**<<stale>> 条连接失败了**。有一条规则里还是已删除 Pod 的地址，新 Pod 的地址却不在任何规则里。'
 when-kube-proxy-stops/explorable1.results.1.text:
-  source: ew5c00
-  linted: rxuqbi
+  source: y9w0xz
+  linted: d1prfq
   text: '**暂时一切正常**。规则在内核里，指向的 Pod 也还在运行。'
 when-kube-proxy-stops/explorable1.results.2.text:
   source: lz5aq2
   linted: rw0sam
   text: '**修好了**。kube-proxy 启动时会根据 EndpointSlice 重建规则。'
 more-than-one-backend:
-  source: yu0dvd
-  linted: 5puj2f
+  source: wbvrtu
+  linted: mc97u9
   text: |-
-    ## iptables 模式：随机选择
+    ## iptables 模式：按顺序匹配规则
 
-    为什么失败的是三分之一，而不是全部失败或全部成功？kube-proxy 默认用 iptables 写规则（003-78、003-194），分为三步：`KUBE-SERVICES` 链识别 ClusterIP，Service 的链 `KUBE-SVC-…` 选出一个就绪的 Pod，该 Pod 的链 `KUBE-SEP-…` 改写目的地址（003-81）。
-
-    麻烦在中间这一步，因为 iptables 本是为防火墙设计的。它从上往下读一条链，由第一条匹配的规则说了算（003-195）。要把连接分散开，规则就得时而匹配、时而不匹配，所以要给它加上概率。概率各取多少，三个 Pod 才能平分？
+    可为什么是三分之一的连接发往了已删除的 Pod？kube-proxy 默认用 iptables 写规则（003-78、003-194），而 iptables 本是为防火墙设计的。一组按顺序排列的规则叫作**链**（chain），iptables 从上往下读，由第一条匹配的规则说了算（003-195）。要给第二个 Pod 留下连接，第一条规则就得有时不匹配，所以要给它加上概率。概率各取多少，三个 Pod 才能平分？
 
     [[1]]
 
-    kube-proxy 也是这么算的。我们的 Service 有三个 Pod，它的链如下：
+    在每个 Service 的链 `KUBE-SVC-…` 中，kube-proxy 也是这么算的。每条规则跳转到一个就绪 Pod 的链 `KUBE-SEP-…`，由它改写目的地址（003-81）：
 
     [[2]]
 
-    最后一条规则不带概率，因为剩下的连接它必须全部接下。规则不知道自己的 Pod 有多忙，也不知道它是否还在，所以本章开头那个已删除的 Pod 仍分到三分之一。如果没有就绪的 Pod，kube-proxy 会退而使用正在终止、但仍能服务的 Pod。连这样的也没有，它就写一条拒绝连接的规则，客户端看到的就是 `Connection refused`。
+    规则不知道自己的 Pod 有多忙，也不知道它是否还在，所以已删除的 Pod 仍分到三分之一。如果没有就绪的 Pod，kube-proxy 会退而使用正在终止、但仍能服务的 Pod；连这样的也没有，就拒绝连接，客户端看到的是 `Connection refused`。
 
-    这样的规则你也可以自己写，不过别改 kube-proxy 的链，改了也会被它覆盖。所以要用 `-N` 建一条自己的链，再用 `-A` 追加规则。走到下面这条规则的连接，有四分之一会匹配，`-j` 指定怎样处理它们。要让连接到达这里，还得在 `PREROUTING`（针对 Pod）或 `OUTPUT`（针对节点自身）中加一条规则，用 `-j DEMO` 跳转过来：
+    kube-proxy 的链改了也会被它覆盖，所以想试试别的比例，就用 `-N` 建一条自己的链，再用 `-A` 追加规则。要让连接到达这条链，还得在 `PREROUTING`（针对 Pod）或 `OUTPUT`（针对节点自身）中加一条规则，用 `-j DEMO` 跳转过来：
 
     [[3]]
 more-than-one-backend/explorable1.title:
@@ -140,12 +130,12 @@ more-than-one-backend/explorable1.title:
   linted: 3lt2mf
   text: 每个 Pod 一条规则，依次尝试
 more-than-one-backend/explorable1.caption:
-  source: y6z27n
-  linted: j3v63o
+  source: xg3q4n
+  linted: uuotre
   text: 每条规则只能处理前面的规则剩下的连接。
 more-than-one-backend/explorable1.alt:
-  source: lis5t4
-  linted: b1c5uh
+  source: f34l1v
+  linted: 3wi24w
   text: 不带概率时，所有连接都归第一个 Pod。每条规则各取三分之一时，有些连接哪条都不匹配，因而失败。依次取三分之一、一半和全部时，各 Pod 分到的连接相近。
 more-than-one-backend/explorable1.controls.odds.label:
   source: u52ohi
@@ -156,30 +146,30 @@ more-than-one-backend/explorable1.controls.odds.options.0.label:
   linted: qhs0ri
   text: 不设
 more-than-one-backend/explorable1.results.0.text:
-  source: 3072va
-  linted: s4m1ks
-  text: '**<<failed>> 条连接没有匹配任何规则，就此丢失**。最后一条规则只接下了剩余连接的三分之一。'
+  source: onnlda
+  linted: jr3oki
+  text: '**<<unmatched>> 条连接没有匹配任何规则，就此丢失**。最后一条规则只接下了剩余连接的三分之一。'
 more-than-one-backend/explorable1.results.1.text:
-  source: pfc54s
-  linted: 6ybsrf
-  text: '**第一条规则接下了全部 <<sent>> 条连接**，根本轮不到其他规则。'
+  source: zg1n5k
+  linted: d6v5k8
+  text: '**第一条规则接下了全部连接**，根本轮不到其他规则。'
 more-than-one-backend/explorable1.results.2.text:
   source: x0yc5r
   linted: c77b5l
   text: '**每个 Pod 的机会相同**。剩下的三分之二取一半是三分之一，最后余下的也是三分之一。'
 iptables-mode-a-list-of-rules:
-  source: ds9mh3
-  linted: 3mn6ff
+  source: l9fdim
+  linted: w7yqjc
   text: |-
     ## iptables 模式为什么会变慢
 
-    这样做开销有多大？连接要分到 Pod，得先找到自己的 Service。在 `KUBE-SERVICES` 中，每个 Service 的每个端口各占一条规则，内核要逐条尝试。
+    kube-proxy 正常时，规则也会过时吗？总会过时一小会儿，而且集群越大，这段时间越长。每个 Service 占两条规则，它的每个 Pod 再占三条，所以如果有 5000 个 Service，各有四个 Pod，每个节点就要维护 70000 条规则。
+
+    新连接也会变慢，因为每条连接都得先找到自己的 Service。在 `KUBE-SERVICES` 链中，每个 Service 的每个端口各占一条规则，同样要从上往下读。
 
     [[1]]
 
-    如果有 5000 个 Service，新连接平均要比较 2500 次。更新也会变慢，因为每个 Service 占两条规则，它的每个 Pod 再占三条。按每个 Service 四个 Pod 计算，每个节点要维护 70000 条规则，而更新一慢，规则就会过时。
-
-    另外两种模式用**哈希表**（hash table）代替列表，无论有多少 Service，查找的耗时都差不多。
+    在 5000 个 Service 中查找，平均要比较 2500 次。所以 kube-proxy 还有另外两种**代理模式**（proxy mode），用**哈希表**（hash table）代替列表。无论有多少 Service，查找的耗时都差不多。
 iptables-mode-a-list-of-rules/explorable1.title:
   source: 7ptaqg
   linted: cti7v4
@@ -213,46 +203,38 @@ iptables-mode-a-list-of-rules/explorable1.results.2.text:
   linted: gdy9sg
   text: '**不管有多少 Service，都只查找一次**。Pod 是随机选出的，最忙的那个分到了 <<most>> 条连接。'
 ipvs-mode:
-  source: jivfsw
-  linted: ebfbs2
+  source: 00lco2
+  linted: ol0j4j
   text: |-
     ## IPVS 模式：内核中的负载均衡器
 
-    最早的解决办法是 **IPVS**（IP 虚拟服务器），这是 Linux 中现成的四层负载均衡器（003-85、003-89、003-199、003-200）。kube-proxy 为 Service 的每个端口建一个虚拟服务器，以各个 Pod 作为后端。
+    最早的解决办法是 **IPVS**（IP 虚拟服务器），这是 Linux 中现成的四层负载均衡器（003-85、003-89、003-199、003-200）。它记得自己之前的选择，所以用不着概率，默认让各个 Pod 轮流接收连接（`rr`，轮询）。配置项 `ipvs.scheduler` 可以改用其他算法，例如最少连接（`lc`）或源地址哈希（`sh`）。
 
-    真正的负载均衡器用不着概率。它记得自己之前的选择，所以默认让各个 Pod 轮流接收连接（`rr`，轮询）。配置项 `ipvs.scheduler` 可以改用其他算法，例如最少连接（`lc`）或源地址哈希（`sh`）。
+    代理模式对整个节点生效，Service 中没有相应的字段（003-88）。它就在我们刚才修过的 ConfigMap 里设置，kube-proxy 只在启动时读取这份配置：
 
     [[1]]
 
-    **代理模式**（proxy mode）是 kube-proxy 的配置项，所以对整个节点生效，Service 中没有相应的字段（003-88）。在 kubeadm 集群中，这个配置项就在我们刚才修过的 ConfigMap 里。kube-proxy 只在启动时读取配置，所以改完要重启它的 Pod，再到节点上确认是否生效：
-
-    [[2]]
-
-    第一行是 Service 及其算法，每个箭头是一个 Pod。
-
-    不过这里有个难处。netfilter 在五个位置起作用，这些位置叫作**钩子**（hook）（003-192）：除了 [`PREROUTING`、`OUTPUT` 和 `POSTROUTING`](./packet.mdx#netfilter)，还有处理过路包的 `FORWARD`，以及处理发给本节点的包的 `INPUT`。IPVS 守在 `INPUT`，所以 kube-proxy 必须把每个 ClusterIP 都变成节点自己的地址，配置在名为 `kube-ipvs0` 的 dummy 接口上（003-90）。
-
-    此外，IPVS 仍要靠 iptables 做地址伪装和过滤，两者混用，维护起来很困难。所以该模式从 Kubernetes 1.35 起已弃用，计划在 1.40 默认关闭，在 1.43 移除（003-91）。
+    第一行是 Service，每个箭头是一个 Pod。不过，IPVS 仍要靠 iptables 做地址伪装和过滤，两者混用，维护起来很困难。所以该模式从 Kubernetes 1.35 起已弃用（003-91）。
 choosing-a-mode:
-  source: ip8sqj
-  linted: jdt2ls
+  source: mws0bp
+  linted: e0n1za
   text: |-
     ## nftables 模式：用映射代替列表
 
-    那么大集群该用什么？**nftables** 是 Linux 中 iptables 的继任者，自带哈希表，称为映射（map）。它更新规则也比 iptables 快。
-
-    用同样的办法切换，再看看用来查找 Service 的规则：
+    那么大集群该用什么？**nftables** 是 Linux 中 iptables 的继任者，自带哈希表，称为映射（map）。用同样的办法切换，再看看用来查找 Service 的规则：
 
     [[1]]
 
-    这一条规则就代替了整个列表。它把数据包的目的地址、协议和端口拼成一个键，由 `vmap` 查出 Service 对应的链，这条链再像之前一样随机选择 Pod。
-in-production:
-  source: cbvyih
-  linted: oa8hjb
-  text: |-
-    ## 该选哪种模式？
+    这一条规则就代替了整个列表。`vmap` 根据数据包的目的地址、协议和端口查出 Service 对应的链，这条链再像之前一样随机选择 Pod。更新也更快了，所以规则过时的时间更短。
 
-    小集群感觉不到列表的开销，用 iptables 就行。大集群应选 nftables；还在用 IPVS 的，应当计划迁移。不过，三种模式并不能完全互换（003-92）：
+    但无论哪种模式，规则始终只是一份拷贝，由一个进程在一个节点上负责更新。所以，如果 Service 只在某一个节点上访问失败，先别动 Service，去看那个节点的 kube-proxy。
+in-production:
+  source: nvbcma
+  linted: 23h08y
+  text: |-
+    ## 生产环境：该选哪种模式
+
+    小集群感觉不到列表的开销，用 iptables 就行。大集群应选 nftables；还在用 IPVS 的，应当计划迁移，因为它预计在 1.40 默认关闭，在 1.43 移除。不过，三种模式并不能完全互换（003-92）：
 
     | 模式 | `iptables` | `ipvs` | `nftables` |
     | --- | --- | --- | --- |
@@ -263,38 +245,30 @@ in-production:
     | 查看命令 | `iptables-save` | `ipvsadm -Ln` | `nft list ruleset` |
 
     迁移到 nftables 之前，要确认内核不低于 5.13，网络插件支持该模式，节点上如有防火墙，也已放行节点端口。迁移之后，节点端口默认只在节点的主地址上可用，不能通过 `localhost` 访问；从 1.38 起，可以用 `--nodeport-addresses primary,localhost` 把它加上。即使不迁移，也要在配置中写明模式，因为默认模式将来会改为 nftables。
+
+    在 IPVS 模式下，每个节点还会把所有 ClusterIP 配置在名为 `kube-ipvs0` 的 dummy 接口上（003-90）。这是因为 netfilter 在五个**钩子**（hook）上起作用（003-192）：[`PREROUTING`、`OUTPUT`、`POSTROUTING`](./packet.mdx#netfilter)、`FORWARD` 和 `INPUT`。IPVS 守在 `INPUT`，而只有发往节点自身地址的包才经过那里。
 when-a-pod-calls-itself:
-  source: q6qokh
-  linted: 0lml9v
+  source: e1vd4g
+  linted: mxa9s8
   text: |-
-    ## 发夹：Pod 访问自己
+    ### 发夹：Pod 访问自己
 
-    还有两种意外情况。如果 Pod 访问自己所属的 Service，选中的也可能正是它自己。数据包经网桥到达节点（003-93），又被原路送回，这条路径叫作**发夹**（hairpin）。
-
-    节点通常只改目的地址，所以服务端能看到客户端的真实地址（003-99）。可这样一来，源地址和目的地址就相同了，而从外面进来的包如果以本机地址为源地址，Linux 会把它丢弃。
-
-    [[1]]
-
-    因此，kube-proxy 为每个 Pod 再加一条规则，给来自这个 Pod 自己的包打上标记，以便做[地址伪装](./packet.mdx#snat)。这样，Pod 看到的调用方是节点，回包也就发给节点，再由节点还原两个地址（003-83、003-102）。Pod 的日志里会出现 `10.244.0.1` 这种不属于任何 Pod 的调用方，原因就在这里。
+    如果 Pod 访问自己所属的 Service，选中的也可能正是它自己。数据包经网桥到达节点（003-93），又被原路送回，这条路径叫作**发夹**（hairpin）。节点通常只改目的地址（003-99），可从外面进来的包如果以本机地址为源地址，Linux 会把它丢弃。所以 kube-proxy 对这些包做[地址伪装](./packet.mdx#snat)，再由节点还原回包中的两个地址（003-83、003-102）。Pod 的日志里会出现 `10.244.0.1` 这样的节点地址作为调用方，原因就在这里。
 a-rule-change-does-not-move-a-running-flow:
-  source: dg9gmb
-  linted: r07ett
+  source: g1gzl4
+  linted: rkivgk
   text: |-
-    ## conntrack：新规则管不到旧的流
+    ### conntrack：新规则管不到旧的 UDP 流
 
-    第二种意外是，规则只处理连接的第一个包。后续的包按 [conntrack](./packet.mdx#conntrack) 为它建立的表项转发（003-96、003-197），即使规则后来变了也是如此（003-97）。
+    规则只处理连接的第一个包。后续的包按 [conntrack](./packet.mdx#conntrack) 为它建立的表项转发（003-96、003-197），即使规则后来变了也是如此（003-97）。Pod 没了，TCP 客户端会重连，UDP 却没有连接可断。地址和端口都相同的包属于同一条**流**（flow），其中每个包都会给表项续期，所以只要客户端不换源端口，它就可能一直发往旧 Pod。
 
-    对 TCP 来说，问题会自行解决：Pod 没了，客户端就会重连，从而重新选择。UDP 却没有连接可断。conntrack 把地址和端口都相同的包看作同一条**流**（flow），其中每个包都会给表项续期。所以，只要客户端不换源端口（上报指标的程序常常如此），它就可能一直发往旧 Pod。
+    要先改规则，再删表项，否则下一个包又会把旧表项建回来。UDP Service 少了 Pod 时，这两件事 kube-proxy 都会做，不过在 1.36 中，如果少的是最后一个 Pod，表项会保留。手工操作可以用 `conntrack -D`，它按协议（`-p`）、源地址（`-s`）或目的地址（`-d`）删除表项：
 
     [[1]]
 
-    解决办法是先改规则，再删表项，否则下一个包又会把旧表项建回来。UDP Service 少了 Pod 时，这两件事 kube-proxy 都会做。不过在 1.36 中，如果少的是最后一个 Pod，表项会一直保留到 Service 重新有 Pod 为止。手工操作可以用 `conntrack -D`，它按协议（`-p`）、源地址（`-s`）或目的地址（`-d`）删除表项，例如删除访问集群 DNS 的表项：
+    不要图省事用 `conntrack -F`，它会把节点上其他所有流的记录一并清空。
 
     [[2]]
-
-    条件要写得这么具体，不要图省事用 `conntrack -F`，它会把节点上其他所有流的记录一并清空。
-
-    [[3]]
 troubleshooting:
   source: yqdo3w
   linted: j2sxhf

@@ -3,125 +3,235 @@ meta.description:
   linted: 5uab6r
   text: Pod 如何通过环境变量或 DNS 找到 Service，CoreDNS 的答案从哪里来，每种 DNS 错误意味着什么，以及旧地址会残留多久。
 (top):
-  source: po4uxl
-  linted: r3tw07
+  source: 8erb68
+  linted: 79fbo1
   text: |-
-    同事删除了 Service `db` 又重新创建，ClusterIP 变了。大多数客户端照常工作，却有一个一直超时，重启后才恢复。谁也没给它填过旧地址，它是从哪里得到的？
+    同事删除了 Service `db` 又重新创建，ClusterIP 变了。有三个应用在用它：一个毫无察觉，一个失败了一阵子，还有一个一直失败，重启后才恢复。它们的清单里都没有写地址，为什么表现却不一样？
 
     [[1]]
+
+    它们都问过 `db` 在哪里，这件事叫**服务发现**（service discovery）。区别在于问的是谁，又是什么时候问的。
 (top)/explorable1.title:
-  source: 1etdl0
-  linted: jfv04f
-  text: Service 换了新地址
+  source: 4jbokk
+  linted: 4o49n4
+  text: 一个新地址，三个客户端
 (top)/explorable1.caption:
-  source: cfm3su
-  linted: tbfbf3
-  text: 看看请求的目的地址，再让客户端改用域名。
+  source: 4w0ni2
+  linted: hrslsi
+  text: 每个横条表示一个客户端手里的 `db` 地址。
 (top)/explorable1.alt:
-  source: qzwgzl
-  linted: 3uvo0j
-  text: 读取环境变量的客户端调用了 Service 的旧地址，请求丢失。改用域名后，它调用新地址，到达了 Pod。
+  source: 1z8ouc
+  linted: 7xllrd
+  text: 20 秒后，Service 换了新地址。客户端 web 立即跟上，api 又访问了一阵旧地址，worker 则一直访问旧地址。
+(top)/explorable1.pictures.0.rows.0.label:
+  source: apu627
+  linted: 1scpoc
+  text: web
+(top)/explorable1.pictures.0.rows.1.label:
+  source: l5t7ih
+  linted: v8jsxc
+  text: api
+(top)/explorable1.pictures.0.rows.2.label:
+  source: mukldd
+  linted: q85ugo
+  text: worker
+(top)/explorable1.pictures.0.marks.0.label:
+  source: y6quon
+  linted: wvqoxd
+  text: db 改用 10.96.0.90
+(top)/explorable1.pictures.0.bars.0.label:
+  source: y1i35b
+  linted: 2kldq3
+  text: 10.96.0.40 不通
 (top)/explorable1.results.0.text:
-  source: n4lc1i
-  linted: lnfiju
-  text: '**请求丢失了**。它发往旧地址，而节点上没有这个地址的规则。'
+  source: duvkq2
+  linted: 4ejkhj
+  text: '**两个客户端仍在访问旧地址**，其中只有一个能恢复。'
 environment-variables:
-  source: ixpya8
-  linted: zmb27v
+  source: gk3ijo
+  linted: 4rgkyc
   text: |-
-    ## 环境变量：只设置一次
+    ## 环境变量：只在启动时给一次答案
 
-    找出 Service 的地址，这件事叫**服务发现**（service discovery），Kubernetes 提供两种方式（000-27）。第一种不管你用不用都在生效：kubelet 启动容器时，会为 Pod 所在命名空间中每个有 ClusterIP 的 Service 设置**环境变量**（environment variable）（000-28）：
+    先看始终不能恢复的 `worker`。Kubernetes 提供两种查找 Service 的方式（000-27），`worker` 用的是较老的那种。kubelet 启动容器时，会为 Pod 所在命名空间中每个有 ClusterIP 的 Service 设置**环境变量**（environment variable）（000-28）。下面就是这样一个客户端，此时 Service 的地址已经变成了 `10.96.0.90`：
 
     [[1]]
 
-    但 kubelet 无法更新运行中进程的环境。所以这些值会一直保留到容器重启，之后才创建的 Service 则没有变量（000-29）。开头的故障就是这样来的。
+    kubelet 无法更新运行中进程的环境。所以这些值会一直保留到容器重启，之后才创建的 Service 则没有变量（000-29）。
 
-    即使应用根本没打算用这些变量，也可能因为它们出错。如果你的应用以为 `DB_PORT` 是数字，读到的却会是上面那个 URL，而且可能在 Service 创建几周后、下一次重启时才出事。容器自己 `env` 下的值优先级更高；在 Pod 的 `spec` 里写上 `enableServiceLinks: false`，就不会再为你的 Service 设置这些变量。
+    即使应用根本没打算用这些变量，也可能因为它们出错：如果你的应用以为 `DB_PORT` 是数字，读到的却会是上面那个 URL。容器自己 `env` 下的值优先级更高；在 Pod 的 `spec` 里写上 `enableServiceLinks: false`，就不会再为你的 Service 设置这些变量。
 
     所以应当优先用第二种方式 DNS，它不受这项设置影响。每个 Service 都有域名 `SERVICE.NAMESPACE.svc.cluster.local`，客户端随时可以查询它的地址（003-103、003-106）。[短名称](./packet.mdx#dns)也能用：在同一命名空间里写 `db`，在其他命名空间里写 `db.default`。
 
     [[2]]
 coredns-and-the-corefile:
-  source: tkzfnc
-  linted: xtqt61
+  source: pgd439
+  linted: xbjaeq
   text: |-
-    ## CoreDNS：答案从哪里来
+    ## CoreDNS：答案始终是最新的
 
-    `kube-dns` 背后是 **CoreDNS**，它是 `kube-system` 里一个普通的 Deployment（000-17、003-104）。你从没注册过 Service，它是怎么知道的？它监听 API 服务器，在内存里为每个 Service 保存一条**记录**（record）。
-
-    没有哪台域名服务器知道所有域名（003-201）。每台只负责一个**区域**（zone），即某个后缀下的域名，集群的区域是 `cluster.local`。其他查询，CoreDNS 都交给**上游**（upstream）服务器，通常就是节点用的那台。
+    `web` 就是这样跟上变化的：它每次建立连接前都查询域名。`dig` 是按完整域名查询的工具，刚才那个变量已经过时的客户端，用它也能得到新地址：
 
     [[1]]
 
-    这些工作各由一个插件完成，启用哪些插件由名为 **Corefile** 的文件决定（003-115）：
+    同事谁也没通知，是谁知道了新地址？集群的**域名服务器**（name server）是 **CoreDNS**，它是 `kube-system` 里一个普通的 Deployment（000-17、003-104）。它监听 API 服务器，在内存里为每个 Service 保存一条**记录**（record），所以 Service 一变，它的答案就跟着变。
+
+    没有哪台域名服务器知道所有域名（003-201）。每台只负责一个**区域**（zone），即某个后缀下的域名，集群的区域是 `cluster.local`。其他域名，CoreDNS 都转发给**上游**（upstream）服务器，通常就是节点用的那台。
 
     [[2]]
-
-    `.:53` 开始一个配置块，负责 53 端口上的所有域名。其中 `kubernetes` 应答集群的区域，`forward` 指定上游。要把某个区域交给别的服务器，就再加一个块，例如 `example.com:53`，并在里面写它自己的 `forward`。直接用 `kubectl edit` 修改即可，因为 `reload` 会在大约两分钟内让修改生效。
+coredns-and-the-corefile/explorable1.title:
+  source: whx5vb
+  linted: j9ypro
+  text: 域名的后缀决定由谁应答
+coredns-and-the-corefile/explorable1.caption:
+  source: y05dri
+  linted: 2tl4rj
+  text: 再让 Pod 直接查询节点的域名服务器。
+coredns-and-the-corefile/explorable1.alt:
+  source: 1s2nls
+  linted: q8st0d
+  text: Service 的域名由 CoreDNS 应答，外部域名则由它转发给节点的域名服务器。如果 Pod 直接查询那台服务器，外部域名能解析，Service 却查不到。
+coredns-and-the-corefile/explorable1.controls.policy.label:
+  source: gs5g4n
+  linted: e06rbb
+  text: Pod 查询的是
+coredns-and-the-corefile/explorable1.controls.policy.options.1.label:
+  source: a9vimj
+  linted: vxuxdr
+  text: 节点的服务器
+coredns-and-the-corefile/explorable1.pictures.0.servers.1.label:
+  source: b9axtr
+  linted: jht72q
+  text: 节点的服务器
+coredns-and-the-corefile/explorable1.pictures.0.servers.1.note:
+  source: x53h8k
+  linted: f53wpq
+  text: 其他域名
+coredns-and-the-corefile/explorable1.results.0.text:
+  source: gbaehi
+  linted: xgth2t
+  text: '**NXDOMAIN，即域名不存在**。节点的服务器根本不知道你的 Service。'
+coredns-and-the-corefile/explorable1.results.1.text:
+  source: dpw09c
+  linted: bybn5a
+  text: '**两个域名都能解析**。CoreDNS 应答自己区域内的域名，把另一个转发出去。'
 what-a-pod-asks-for:
-  source: 21j9cc
-  linted: 7n6jo4
+  source: 1ppged
+  linted: hic8fo
   text: |-
-    ## Pod 向哪台服务器查询？dnsPolicy
+    ### Pod 向哪台服务器查询？dnsPolicy
 
-    改用域名，问题只是换了个地方：客户端得先找到**域名服务器**（name server）。负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取服务器地址。kubelet 为每个新 Pod 写这个文件，填入 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
+    可见，要得到正确的答案，就得问对服务器，而服务器自己的地址没法靠查询得到。客户端中负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取这个地址。kubelet 为每个新 Pod 写这个文件，填入 CoreDNS 的 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
 
-    通过 `dnsPolicy`，也可以让 Pod 照搬节点自己的设置。但节点的域名服务器根本不知道你的 Service。
-
-    [[1]]
-
-    `Default` 名为默认，其实不是默认值。默认值是 `ClusterFirst`，它也有一个陷阱：设置了 `hostNetwork: true` 的 Pod 仍会得到节点的设置。这样的 Pod 需要 `dnsPolicy: ClusterFirstWithHostNet` 才能找到 Service。
+    这是默认的 `dnsPolicy: ClusterFirst`。名为 `Default` 的策略则照搬节点的设置；设置了 `hostNetwork: true` 的 Pod 也会得到节点的设置，除非它写了 `dnsPolicy: ClusterFirstWithHostNet`。
 when-the-address-changes:
-  source: dbqny1
-  linted: 4i1e6p
+  source: 5oc4qc
+  linted: 1o3u7f
   text: |-
     ## 缓存：旧答案会保留多久
 
-    改用域名，开头那个客户端就没事了吗？前提是它会重新查询。每条记录都有**生存时间**（time to live），这里是 30 秒，客户端可以缓存这么久。但有些运行时和代理只解析一次域名，结果一直用到重启。
+    还剩下 `api`。它用的是域名，也问对了服务器，却还是失败了。和许多客户端一样，它为了省时间，把答案记了下来。每条记录都有**生存时间**（time to live，TTL），这里是 30 秒，客户端可以缓存这么久。
 
     [[1]]
 
-    所以不要删除正在使用的 Service，用 `kubectl apply` 修改它，地址就不会变。
+    所以 `api` 最多失败 30 秒。不过，有些运行时和代理不理会 TTL，第一次得到的答案会一直用到重启。
 
-    缓存还能记住某个域名**不**存在，这叫否定响应（denial）。Corefile 里的两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
-
-    [[2]]
+    三个客户端当初得到的答案都没错，区别只在于答案用了多久：一条连接、30 秒，或者容器的整个生命周期。所以要用域名，并让客户端重新查询。还要请同事下次用 `kubectl apply`，这样修改 Service，地址不会变。
+when-the-address-changes/explorable1.title:
+  source: ww3lkk
+  linted: l841bz
+  text: 服务器知道，客户端却不问
+when-the-address-changes/explorable1.caption:
+  source: wyk2c4
+  linted: jh0hru
+  text: CoreDNS 立刻就有了新地址。改一改客户端保留答案的时间。
+when-the-address-changes/explorable1.alt:
+  source: t5ert9
+  linted: j25991
+  text: Service 一换地址，CoreDNS 就给出新地址。客户端却一直访问旧地址，直到缓存的答案过期；如果它从不重新查询，就永远访问旧地址。
+when-the-address-changes/explorable1.controls.keep.label:
+  source: bei2mk
+  linted: x5q6xv
+  text: 何时重新查询
+when-the-address-changes/explorable1.controls.keep.options.0.label:
+  source: ycjq8r
+  linted: dtdrwv
+  text: 10 秒后
+when-the-address-changes/explorable1.controls.keep.options.1.label:
+  source: sf66e8
+  linted: 55mf9i
+  text: 30 秒后
+when-the-address-changes/explorable1.controls.keep.options.2.label:
+  source: mibc7c
+  linted: 7a5pm9
+  text: 重启后
+when-the-address-changes/explorable1.pictures.0.rows.0.label:
+  source: ec5wyg
+  linted: kphony
+  text: CoreDNS 的答案
+when-the-address-changes/explorable1.pictures.0.rows.1.label:
+  source: qbdycn
+  linted: taoxak
+  text: api 的缓存
+when-the-address-changes/explorable1.pictures.0.marks.0.label:
+  source: 3bzczw
+  linted: zx2a4b
+  text: db 换地址
+when-the-address-changes/explorable1.pictures.0.bars.0.label:
+  source: y1i35b
+  linted: 2kldq3
+  text: 10.96.0.40 不通
+when-the-address-changes/explorable1.results.0.text:
+  source: 9qs4x5
+  linted: 2j9vt2
+  text: '**它始终不能恢复**。域名如果只查一次，并不比环境变量强。'
+when-the-address-changes/explorable1.results.1.text:
+  source: 3jjzx1
+  linted: 6zemgm
+  text: '**它失败了 <<badSeconds>> 秒**，直到缓存的答案过期。'
 when-lookups-fail:
-  source: d5cptf
-  linted: ojc3cy
+  source: qcjv6p
+  linted: kmvqkx
   text: |-
-    ## 查询失败时：三种错误
+    ## 生产环境：查询失败时
 
-    可见一次查询最多有两跳：从客户端到 CoreDNS，再从 CoreDNS 到上游。不管哪里出错，许多应用都只会报告无法解析主机。但只要分别查询一个 Service 和一个外部域名，就能从结果看出是哪一跳断了。
+    不管是哪种 DNS 故障，许多应用都只会报告无法解析主机。分别查询一个 Service 和一个外部域名，就能从两个结果看出故障在哪里。
 
     [[1]]
 
-    **`NXDOMAIN`** 表示服务器回答了，但它不知道这个域名。要检查拼写、命名空间，以及 Pod 问的是哪台服务器。
+    **`NXDOMAIN`** 表示服务器不知道这个域名。要检查拼写、命名空间，以及 Pod 问的是哪台服务器。
 
-    **超时**，或者“no servers could be reached”，表示第一跳断了，先检查 CoreDNS 有没有就绪的 Pod。如果有，就要怀疑 **NetworkPolicy**，它相当于给选中的 Pod 加了一道防火墙。限制出站流量的策略会把 DNS 一并拦下，除非有一条规则放行 53 端口；这条规则还要放行 TCP，因为太大的响应无法用 UDP 传输（000-32）：
+    **超时**，或者“no servers could be reached”，表示 CoreDNS 没有响应，先检查它有没有就绪的 Pod。如果有，就要怀疑 **NetworkPolicy**，它相当于给选中的 Pod 加了一道防火墙。限制出站流量的策略必须放行 53 端口，而且要包括 TCP，因为太大的响应无法用 UDP 传输（000-32）：
 
     [[2]]
 when-lookups-fail/explorable1.title:
-  source: 171hgv
-  linted: xypeyd
-  text: 两次查询定位故障
+  source: 7fhaw1
+  linted: 163zbv
+  text: 两个域名定位故障
 when-lookups-fail/explorable1.caption:
-  source: brragj
-  linted: 0m6rzk
+  source: ofh6mz
+  linted: z5tlxs
   text: 比较每种故障下的两个结果。
 when-lookups-fail/explorable1.alt:
-  source: sdfg86
-  linted: zw52aq
-  text: 上游被拦截时，Service 能解析，外部域名得到 SERVFAIL。CoreDNS 不可用时，两者都没有响应。
+  source: vlmuqr
+  linted: wcxfct
+  text: 上游被拦截时，Service 能解析，外部域名得到 SERVFAIL。CoreDNS 不可达时，两者都没有响应。
 when-lookups-fail/explorable1.controls.fault.label:
   source: jtuvoh
   linted: pkmrm0
   text: 不可达的是
 when-lookups-fail/explorable1.controls.fault.options.0.label:
-  source: yfo36s
-  linted: r84h2v
+  source: otpt87
+  linted: 9qzn8q
   text: 上游
+when-lookups-fail/explorable1.pictures.0.servers.1.label:
+  source: b9axtr
+  linted: jht72q
+  text: 节点的服务器
+when-lookups-fail/explorable1.pictures.0.servers.1.note:
+  source: x53h8k
+  linted: f53wpq
+  text: 其他域名
 when-lookups-fail/explorable1.results.0.text:
   source: c5ku2y
   linted: gmcxgk
@@ -131,38 +241,43 @@ when-lookups-fail/explorable1.results.1.text:
   linted: nvlzhz
   text: '**两者都超时**。查询根本没到 CoreDNS。'
 the-path-to-the-upstream:
-  source: 3a038i
-  linted: fuaf02
+  source: hz71ei
+  linted: i30p9i
   text: |-
-    ### SERVFAIL：通往上游的路径
+    ### SERVFAIL：Corefile 与上游
 
-    **`SERVFAIL`** 表示 CoreDNS 试过了，但只能放弃。第二跳从它自己的 Pod 出发，所以与客户端无关。我们的 CoreDNS 运行在 `control-plane` 上，就在那里拦截上游，再查询这两类域名：
+    **`SERVFAIL`** 表示 CoreDNS 试过了上游，但只能放弃。要检查两者之间的防火墙，以及 CoreDNS 的配置文件 **Corefile** 中的地址（003-115）：
 
     [[1]]
 
-    除了防火墙，还要检查 `forward` 后面的地址。许多节点把 `127.0.0.53` 这样的本地辅助程序当作域名服务器，但在 Pod 里，这个地址就是 Pod 自己。于是 CoreDNS 把查询转发给了自己，`loop` 插件发现后就会让 CoreDNS 退出。
+    `kubernetes` 应答集群的区域，`forward` 指定上游。如果上游是 `127.0.0.53` 这样的本地辅助程序，CoreDNS 就会把查询转发给自己，`loop` 随即让它退出。要把某个区域交给别的服务器，就再加一个块，例如 `example.com:53`，并在里面写它自己的 `forward`。`reload` 会在大约两分钟内让修改生效。
+
+    缓存还能记住否定响应（denial），也就是域名不存在的答案。两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
+
+    [[2]]
 the-clusters-zone:
-  source: 6ackj2
-  linted: nnsbaj
+  source: lqn79d
+  linted: ibad0k
   text: |-
-    ## 记录：ClusterIP，或各个 Pod
+    ### 记录：ClusterIP，或各个 Pod
 
-    域名究竟代表什么？普通 Service 有一条 **A 记录**（A record），内容是它的 ClusterIP，即使没有 Pod 也是如此（003-74）。[无头 Service](./load-balancing.mdx#choose-the-pods-directly) 没有 ClusterIP，每个就绪的 Pod 在它的域名下各有一条记录（003-107）。把完整域名交给 `dig` 这个工具，两种都能看到：
+    | `.NAMESPACE.svc.cluster.local` 之前的名称 | 记录 | 答案 |
+    | --- | --- | --- |
+    | Service | **A** | 它的 ClusterIP，即使没有 Pod 也是如此（003-74） |
+    | [无头 Service](./load-balancing.mdx#choose-the-pods-directly) | A | 每个就绪 Pod 的地址（003-107） |
+    | `_PORT._tcp.SERVICE`，用于有名字的端口 | **SRV** | 端口号（003-108、003-202） |
+    | 没有 Service 的 Pod | 无 | `NXDOMAIN` |
 
     [[1]]
 
-    最后一行是 **SRV 记录**（SRV record），每个有名字的端口都有一条，其中第三个数字就是端口号（003-108、003-202）。Pod 自己的名字没有记录，所以要让别人找到某个 Pod，就得给它配 Service。（这个镜像里的 `dig` 是模拟环境加上的。在真实集群里，要用自带它的镜像。）
+    第三个数字就是端口号。（这个镜像里的 `dig` 是模拟器加上的。在真实集群里，要用自带它的镜像。）
 ndots:
-  source: nzr4he
-  linted: 9ig5i4
+  source: jc9dzs
+  linted: 8nfdyj
   text: |-
-    ## 生产环境：用 ndots 减少查询
+    ### 用 ndots 减少查询
 
-    集群一忙，查询就可能压垮 CoreDNS，而其中不少往往是多余的。`ndots` 的值是 5，点数比它少的域名会先走一遍[搜索域列表](./packet.mdx#dns)，所以大多数外部域名至少要浪费三次查询；解析器如果还查 IPv6，就是六次。
-
-    [[1]]
-
-    如果没法在域名末尾加点，可以在 Pod 的 `spec` 里用 `dnsConfig: { options: [{ name: ndots, value: "2" }] }` 调低 `ndots`。但要先测试，因为这样一来，Alpine 镜像的解析器遇到 `db.default.svc` 这样的名称就会跳过搜索域列表。大型集群还会运行 **NodeLocal DNSCache**，在 Pod 所在的节点上应答重复的查询。
+    `ndots` 的值是 5，点数比它少的域名会先走一遍[搜索域列表](./packet.mdx#dns)，所以大多数外部域名[至少要浪费三次查询](/explore/search-list/)，算上 IPv6 就是六次。可以在这类域名末尾加一个点，或者在 Pod 的 `spec` 里用 `dnsConfig: { options: [{ name: ndots, value: "2" }] }` 调低 `ndots`。但要先测试，因为这样一来，Alpine 镜像的解析器遇到 `db.default.svc` 这样的名称就会跳过搜索域列表。大型集群还会运行 **NodeLocal DNSCache**，在 Pod 所在的节点上应答重复的查询。
 troubleshooting:
   source: gryhzp
   linted: ukfsvr

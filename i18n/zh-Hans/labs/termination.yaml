@@ -528,8 +528,8 @@ kept-connections/messages.visitors.happened:
   text: '`visitors` 在滚动更新期间丢了请求。'
 kept-connections/messages.visitors.next:
   source: lnl6s2
-  linted: jijy37
-  text: 在这轮测试中，看看丢失这些连接的 Pod 当时是在启动还是在停止。
+  linted: ffgtvg
+  text: 在这轮测试中，看看丢失这些请求的 Pod 当时是在启动还是在停止。
 kept-connections/messages.clean-exit.expected:
   source: ybhh3d
   linted: 646pzx
