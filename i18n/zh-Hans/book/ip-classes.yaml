@@ -36,9 +36,8 @@ meta.description:
   linted: wfrl3i
   text: '**没有应答**。数据包根本到不了路由器，发往 `10.245.0.80` 的却能到。'
 classes-are-history:
-  source: 4au2ad
-  stale: 45fipx
-  linted: v7r8j1
+  source: 45fipx
+  linted: thn1wc
   text: |-
     ## A 到 E 五类地址
 
@@ -54,56 +53,55 @@ classes-are-history:
     | D | `1110` | 224–239 | 无：表示一组主机 |
     | E | `1111` | 240–255 | 无：保留 |
 
+    数据库的两个地址都是 A 类，所以类别解释不了这一个数字之差。路由器早已不看类别了，虽然老工具 `ifconfig` 在没有别的依据时仍会按类别推断。
+
     [[1]]
-
-    数据库的两个地址都以 10 开头，按类别算，它们属于同一个网络。不过路由器早已不看类别了，虽然老工具 `ifconfig` 在没有别的依据时仍会按类别推断。
-
-    [[2]]
 networks-masks-and-cidr:
-  source: 2os591
-  stale: x7eafa
-  linted: ksa9fl
+  source: x7eafa
+  linted: uceswo
   text: |-
     ## CIDR：前缀与子网掩码
 
     类别之所以被弃用，是因为三种大小实在太少。办公室有 300 台主机，C 类就装不下了，再大一档却是 65,536 个地址。
 
-    所以 **CIDR**（无类别域间路由）把大小直接写在斜杠后面。`10.244.0.0/24` 的前 24 位固定，称为**前缀**（prefix），其余各位任意（003-185、003-186、003-187、003-188）。24 位正好是三段，所以可以读作“`10.244.0.` 后面跟任意数”。改一个数字结果就不同，原因正在于此：`10.244.0.80` 在这个网段里，`10.245.0.80` 却不在。
+    所以 **CIDR**（无类别域间路由）把大小直接写在斜杠后面。`10.244.0.0/24` 的前 24 位固定，称为**前缀**（prefix），其余各位可变（003-185、003-186、003-187、003-188）。前缀每多一位，网段就小一半。
 
-    前缀可以是任意长度，与类别无关。
+    主机自己所在的网段叫**子网**（subnet）。主机会在自己的**链路**（link）上，也就是本地网络里找这些地址，发往其他地址的包则交给路由器。我们的 Pod `web` 是 `10.244.0.2/24`，数据库在路由器的另一侧。
 
     [[1]]
 
-    主机自己所在的网段叫**子网**（subnet）。主机认为这些地址都在自己的**链路**（link）上，也就是本地网络里；发往其他地址的包则交给路由器，即它的网关。子网的第一个和最后一个地址不能分给主机。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
+    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。
+
+    子网的第一个和最后一个地址不能分给主机。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
 
     [[2]]
 networks-masks-and-cidr/explorable1.title:
-  source: 5rkr6f
-  stale: h0glz6
-  linted: meqo4m
-  text: 如今由前缀决定大小：每短一位，网段就大一倍
+  source: h0glz6
+  linted: p3pk2x
+  text: 前缀决定 web 找不找路由器
 networks-masks-and-cidr/explorable1.alt:
-  source: q4tal4
-  stale: rheg43
-  linted: lhgnal
-  text: web 的前缀从 /26 缩短到 /24，子网就从 64 个地址扩大到 256 个，把数据库的地址也包了进去。
+  source: rheg43
+  linted: cvemhq
+  text: 前缀为 24 位或 25 位时，数据库的地址在 web 的子网里，web 就在自己的链路上找它，却得不到应答。从 26 位起，两者的前缀不同了，数据包经过路由器，数据库就有了响应。
 networks-masks-and-cidr/explorable1.controls.prefix.label:
-  stale: 9yq88t
+  source: 9yq88t
+  linted: b8xcaw
+  text: 前缀长度
 networks-masks-and-cidr/explorable1.results.0.text:
-  source: ozj3id
-  stale: bg20kn
-  linted: mdauuy
-  text: '**`web` 的 /24 包含数据库的地址**，所以 `web` 把数据库当成了邻居。'
+  source: bg20kn
+  linted: roc9q2
+  text: 当成了邻居：没有应答
 networks-masks-and-cidr/explorable1.results.1.text:
-  stale: u93wam
+  source: u93wam
+  linted: 088z62
+  text: 经路由器收到响应
 routes-where-a-packet-goes-next:
-  source: jlfen9
-  stale: wtlbxg
-  linted: 9nj0eg
+  source: wtlbxg
+  linted: mu2i0v
   text: |-
     ## 路由与最长前缀匹配
 
-    那么，是谁在用 `10.244.0.0/24` 这个网段？每台主机都有一张表，表里每条**路由**（route）都规定了某个网段的包往哪里发。我们的 Pod `web` 运行在 `worker-1` 上：
+    网段那么多，`web` 为什么偏偏在这个子网里？每台主机都有一张表，表里每条**路由**（route）都规定了某个网段的包往哪里发。它所在节点的路由如下：
 
     [[1]]
 
@@ -116,8 +114,6 @@ routes-where-a-packet-goes-next:
     一个数字之差的谜底揭开了。数据库的地址落在 Pod CIDR 里，所以集群只在自己的 Pod 里找它。没有 Pod 应答，Linux 也不会再试次优的路由。
 
     [[3]]
-
-    回包同样按路由走，所以如果笔记本的 VPN 地址落在 Pod CIDR 里，它就收不到回包。
 routes-where-a-packet-goes-next/explorable1.title:
   source: ch2k98
   linted: 0a7084
@@ -143,9 +139,8 @@ routes-where-a-packet-goes-next/explorable1.results.0.text:
   linted: ve5v5q
   text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
-  source: l5hzxe
-  stale: 0icd78
-  linted: gswx5u
+  source: 0icd78
+  linted: l5u0rd
   text: |-
     ## 消除重叠
 
@@ -153,34 +148,26 @@ plan-a-clusters-addresses:
 
     [[1]]
 
-    节点通了，可是 Pod 还有它自己的路由：
+    节点通了，可是 Pod 还有它自己的路由。它仍然把数据库当成邻居，根本不会请节点转发这个包。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方换地址**。
+
+    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。数据库得换一个新地址，或者在新地址上加一个代理。可是该用哪个地址呢？
 
     [[2]]
-
-    从第二行看，数据库是 Pod 所在链路上的邻居，所以 Pod 根本不会请节点转发这个包。防火墙什么也没看到，就是这个原因。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方换地址**。
-
-    [[3]]
-
-    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。不如向办公网再申请一个集群网段之外的地址，或者在这样的地址上加一个代理。你拿到的是 `10.245.0.80`：
-
-    [[4]]
 special-addresses:
-  source: 5lcxv1
-  stale: iviibw
-  linted: exvsa4
+  source: iviibw
+  linted: 5mioan
   text: |-
     ## 特殊地址：回环地址与 0.0.0.0
 
-    数据库恢复了。那么下一个集群该用哪个网段？光是没人用还不够，因为有些地址走不远。
+    地址光是没人用还不够，因为有些地址过不了路由器。
 
     [[1]]
 
     发往**回环**（loopback）网段 `127.0.0.0/8` 的包，连本机都不会离开（000-105）。每个 Pod 都有自己的回环接口，由其中的容器共用。服务进程可以选择在自己的哪个地址上监听，这时 `0.0.0.0` 表示全部地址。
 special-addresses/explorable1.title:
-  source: yezdel
-  stale: 142p6c
-  linted: ooh8oj
-  text: 空闲的网段未必能用，因为有些地址走不远
+  source: 142p6c
+  linted: ac7ylk
+  text: 不是每个地址都过得了路由器
 special-addresses/explorable1.caption:
   source: 1v6wlo
   linted: ez1z2o
@@ -206,13 +193,12 @@ special-addresses/explorable1.results.0.text:
   linted: jtv7h3
   text: '**只有私有地址能通过路由器**。回环地址出不了本机，链路本地地址出不了所在链路。'
 link-local:
-  source: gpx4sz
-  stale: of946o
-  linted: p69gut
+  source: of946o
+  linted: vof8le
   text: |-
     ## 链路本地地址、广播与组播
 
-    `169.254.0.0/16` 看上去也空着，但路由器不转发这个网段的包。[没有 DHCP 服务器](./addressing.mdx#dhcp-addresses-from-a-server)分配地址时，主机会从中自选一个**链路本地**（link-local）地址（000-108）。
+    `169.254.0.0/16` 也不能给数据库用，因为路由器不转发这个网段的包。[没有 DHCP 服务器](./addressing.mdx#dhcp-addresses-from-a-server)分配地址时，主机会从中自选一个**链路本地**（link-local）地址（000-108）。
 
     还有些地址也不能用，因为它们同时代表多台主机。**广播**（broadcast）发给所有主机；**组播**（multicast）使用 D 类地址，只发给加入了某个组的主机：
 
@@ -224,31 +210,33 @@ link-local:
 
     [[1]]
 private-addresses:
-  source: zugy7p
-  stale: r1yflk
-  linted: rwxls2
+  source: r1yflk
+  linted: qgno9o
   text: |-
     ## 私有地址
 
-    集群需要能跨越路由器的普通地址。公网地址很紧缺，所以它通常使用**私有地址**（private address）。互联网不路由这些地址，因此谁都可以用。RFC 1918 为此留出了 `10.0.0.0/8`、`172.16.0.0/12` 和 `192.168.0.0/16`（000-110、000-111、000-112）。办公网和 VPN 也从这三个网段里取地址，我们的冲突就是这么来的。所以，接受安装工具的默认值之前，先问清哪些部分已经有人在用。
+    公网地址很紧缺，所以数据库通常使用**私有地址**（private address）。互联网不路由这些地址，因此谁都可以用。RFC 1918 为此留出了 `10.0.0.0/8`、`172.16.0.0/12` 和 `192.168.0.0/16`（000-110、000-111、000-112）。办公网、VPN 和集群都从这三个网段里取地址，我们的冲突就是这么来的。
 
     /12 到哪里结束？前 8 位固定了第一段数字，接下来的 4 位固定了第二段的一半。剩下的一半有 2⁴ = 16 种取值，这里是 16 到 31。
 
     [[1]]
 read-the-error:
-  source: q93sgq
-  stale: yjgy18
-  linted: bous4o
+  source: yjgy18
+  linted: 5556c7
   text: |-
     ## No route to host，还是 connection refused？
 
-    连接失败都是因为地址重叠吗？报错里有线索。我们遇到的是 `No route to host`，说明很可能连机器都没找到。作为对比，访问数据库的新地址，但故意写错端口：
+    数据库换到了 `10.96.4.7`，这是一个私有地址，不在任何 Pod CIDR 里：
 
     [[1]]
 
-    `Connection refused` 通常表示包已经送到，却没有进程接受，这时该查的是目的端，而不是路由。超时则说明数据包半路丢了，往往是被防火墙或 [NetworkPolicy](./isolation.mdx) 丢弃的。
+    又报错了，但这次算是有进展。之前的 `No route to host` 说明很可能连机器都没找到。`Connection refused` 通常表示包已经送到，却没有进程接受，这时该查的是目的端，而不是路由。超时则说明数据包半路丢了，往往是被防火墙或 [NetworkPolicy](./isolation.mdx) 丢弃的。
 
     [[2]]
+
+    原来是端口写错了。改对之后，数据库就恢复了：
+
+    [[3]]
 read-the-error/explorable1.title:
   source: deafvv
   linted: 9kd6gu
@@ -278,34 +266,34 @@ read-the-error/explorable1.results.0.text:
   linted: r9i4r9
   text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
 where-does-a-block-end:
-  source: wb9ih9
-  stale: tex4hc
-  linted: 6aonm8
+  source: tex4hc
+  linted: 3kqmcc
   text: |-
     ## Service CIDR 重叠时
 
-    与 Service CIDR 的重叠更难发现，因为默认没有哪条路由对应这个网段。仓库有台服务器，地址是 `10.96.4.7`，它可能几个月都访问正常，直到 API 服务器恰好把它的地址分给某个新 Service。我们来制造这种情况，再访问这台服务器：
+    几个月都平安无事。直到一天早上，`web` 仍然连得上，所有的表却都空了。同事刚为测试数据库创建了一个 Service，看看它的地址：
 
     [[1]]
 
-    没有报错，响应的却是另一个服务。节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
+    Service 的地址来自 **Service CIDR**（Service 网段），而我们数据库的地址也在其中。默认没有哪条路由对应这个网段，所以重叠一直没有暴露，直到 API 服务器恰好选中这个地址。
 
     [[2]]
+
+    节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
+
+    [[3]]
 where-does-a-block-end/explorable1.title:
-  source: 74itx3
-  stale: q0v9cr
-  linted: gx23aq
-  text: 与 Service CIDR 重叠，要等 Service 占用该地址才暴露
+  source: q0v9cr
+  linted: v6lxr7
+  text: 新 Service 占用了数据库的地址
 where-does-a-block-end/explorable1.caption:
-  source: 9ohkao
-  stale: u78gmd
-  linted: 9oy5re
-  text: 仓库服务器的地址在 Service CIDR 里，而这个网段没有对应的路由。
+  source: u78gmd
+  linted: fasv9m
+  text: 数据库的地址在 Service CIDR 里，而这个网段没有对应的路由。
 where-does-a-block-end/explorable1.alt:
-  source: kb4k6a
-  stale: hegn3m
-  linted: bek13g
-  text: 起初，web 能访问 10.96.4.7 上的仓库服务器。Service blog 分到同一个地址后，连接就止步于这个 Service。
+  source: hegn3m
+  linted: s120dn
+  text: 起初，web 能访问 10.96.4.7 上的数据库。Service test-db 分到同一个地址后，连接就止步于这个 Service。
 where-does-a-block-end/explorable1.pictures.0.steps.0.label:
   source: fshxs2
   linted: w913rb
@@ -315,28 +303,24 @@ where-does-a-block-end/explorable1.pictures.0.steps.1.label:
   linted: g3tyvm
   text: 新建了 Service
 where-does-a-block-end/explorable1.results.0.text:
-  source: vpf14c
-  stale: 5uegwu
-  linted: dc1qax
-  text: '**响应的是 Service，而不是仓库服务器**，所以 `web` 看不到任何报错。'
+  source: 5uegwu
+  linted: 5doggw
+  text: '**响应的是 Service，而不是数据库**，所以 `web` 看不到任何报错。'
 nodes-pods-and-services:
-  source: yzex3s
-  stale: i0wj1r
-  linted: 7w92xf
+  source: i0wj1r
+  linted: a0n3y9
   text: |-
     ## 集群 CIDR、Pod CIDR 与 Service CIDR
 
-    要规划下一个集群，得先弄清它的全部三个网段。节点网络由云平台或数据中心提供，Service 使用 **Service CIDR**（Service 网段）。
+    再次给数据库换地址之前，先弄清集群的全部三个网段。节点网络由云平台或数据中心提供。
 
     Pod 使用**集群 CIDR**（cluster CIDR）。每个节点的 Pod CIDR 都是其中的一段，节点再从这一段里给自己的 Pod 分配地址（003-51）。这样，一条路由就能覆盖一个节点上的全部 Pod。
 
     [[1]]
 
-    接入另一个网络之前，先查一下这些网段：
+    由此得出规则：**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。`10.245.0.80` 在这三个网段之外，所以改一个数字就够了。数据库换到这个地址，从此不用再搬：
 
     [[2]]
-
-    有些网络插件不使用 Pod CIDR，比如 Calico 和 AWS 的默认插件，这时要检查插件自己的地址池。
 nodes-pods-and-services/explorable1.title:
   source: nq4h60
   linted: 0i1u8k
@@ -354,13 +338,12 @@ nodes-pods-and-services/explorable1.results.0.text:
   linted: wmljl5
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
 the-node-that-gets-no-pod-cidr:
-  source: wgam87
-  stale: j441a6
-  linted: tucbo0
+  source: j441a6
+  linted: sbyumj
   text: |-
     ## 集群 CIDR 该设多大
 
-    由此得出规划下一个集群的规则：**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。那把它们设得很小不就行了？不行，因为默认情况下，不管 Pod 多么少，每个节点都要取走一整个 /24，而且最多只运行 110 个 Pod。
+    规划下一个集群时，先问清哪些网段已经有人在用。那把集群的网段设得很小不就行了？不行，因为默认情况下，不管 Pod 多么少，每个节点都要取走一整个 /24，而且最多只运行 110 个 Pod。
 
     | 集群 CIDR | 节点数 | Pod 数 |
     | --- | --- | --- |
@@ -374,7 +357,12 @@ the-node-that-gets-no-pod-cidr:
 
     [[1]]
 in-production:
-  stale: fr24i3
+  source: fr24i3
+  linted: dydd0g
+  text: |-
+    ## 生产环境：VPN 与网络插件
+
+    回包同样按路由走，所以如果笔记本的 VPN 地址落在 Pod CIDR 里，它就收不到回包。有些网络插件不使用 Pod CIDR，比如 Calico 和 AWS 的默认插件，这时要检查插件自己的地址池。
 troubleshooting:
   source: 9f1oe7
   linted: 5lpdd0

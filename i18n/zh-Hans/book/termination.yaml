@@ -44,9 +44,8 @@ meta.description:
   linted: w32fv4
   text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
-  source: sfkvf4
-  stale: l2ip85
-  linted: czyj0b
+  source: l2ip85
+  linted: b6oltg
   text: |-
     ## 删除 Pod 会引发竞态
 
@@ -55,65 +54,54 @@ one-deletion-starts-two-independent-sequences:
     一方的路径很短：Pod 所在节点上的 kubelet 向应用发送名为 **SIGTERM** 的信号，请它退出（002-29），很多应用一收到就照办了。
 
     另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。
-
-    [[1]]
 prestop-hook:
-  source: 4h98a5
-  stale: monlfr
-  linted: eedo21
+  source: monlfr
+  linted: nm2ukq
   text: |-
     ## 用 preStop 钩子推迟 SIGTERM
 
-    你没法让 kube-proxy 瞬间更新，却可以让 Pod 等一等它。**preStop 钩子**（hook）是 kubelet 在发送信号之前执行的操作（002-26），而这时最有用的操作就是什么也不做。钩子休眠期间，应用并不知道自己即将退出，照常处理请求。
+    你没法让 kube-proxy 瞬间更新，却可以让 Pod 等一等它。**preStop 钩子**（hook）是 kubelet 在发送信号之前执行的操作（002-26），而这时最有用的操作就是什么也不做。钩子休眠期间，应用并不知道自己即将退出，照常处理请求。下图中，每张脸代表一个请求。
 
     [[1]]
-
-    只有已经带上钩子的 Pod 才受保护，所以要等这次修改发布完，再重新统计：
-
-    [[2]]
 
     休眠要足够长，让最慢的代理也来得及更新，而最慢的可能是外部负载均衡器。`sleep` 由 kubelet 自己执行。钩子也可以发送 HTTP 请求，或者用 `exec` 运行镜像里的程序。
-
-    [[3]]
 prestop-hook/explorable1.title:
-  source: xvudn6
-  stale: a4tqd6
-  linted: z8njpb
-  text: 有了钩子，流量就能先摘除
+  source: a4tqd6
+  linted: huxl55
+  text: 休眠长过 kube-proxy 的延迟，请求才不再失败
 prestop-hook/explorable1.alt:
-  source: 33to1k
-  stale: g79xkx
-  linted: 7ip1uk
-  text: 休眠三秒时，Pod 一直处理请求，直到 kube-proxy 摘除流量，没有请求失败。只休眠一秒时，接下来一秒内的请求都会失败。
+  source: g79xkx
+  linted: 2zet3l
+  text: Pod 删除后，kube-proxy 还会向它发送将近三秒的请求。SIGTERM 之后到达的请求都会失败。preStop 休眠达到三秒，就没有请求失败了。
 prestop-hook/explorable1.controls.pause.label:
-  source: ny48l1
-  stale: ipfaiq
-  linted: tqm4g2
-  text: preStop 休眠
+  source: ipfaiq
+  linted: 1lvun7
+  text: 几秒后发送 SIGTERM
 prestop-hook/explorable1.controls.pause.format:
-  stale: odhkaj
+  source: odhkaj
+  linted: btnxlv
+  text: <<value>> 秒
 prestop-hook/explorable1.results.0.text:
-  source: 9fg5a1
-  stale: 4xwexm
-  linted: 8fq6uy
-  text: '**仍有 <<lost>> 个请求失败**，因为流量还没摘除，休眠就结束了。'
+  source: 4xwexm
+  linted: w70y1i
+  text: <<lost>> 个请求失败
 prestop-hook/explorable1.results.1.text:
-  source: w2fwf2
-  stale: 7hinrv
-  linted: k42o41
-  text: '**没有请求失败**。Pod 一直处理请求，等流量摘除之后才收到 SIGTERM。'
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 count-the-lost-requests:
-  source: b04uue
-  stale: 4zcf1m
-  linted: hnuowd
+  source: 4zcf1m
+  linted: 3yzu6j
   text: |-
-    ## 发布时为什么会丢请求
+    ### 数一数发布时丢了多少请求
 
-    发布时，每个 Pod 都要经历一次这样的竞态。代价有多大？我们准备一个普通的 Deployment，再用脚本一边向它发送 200 个请求，一边替换它的两个 Pod：
+    发布时，每个 Pod 都要经历一次这样的竞态。我们向一个没有钩子的 Deployment 发送 200 个请求，同时替换它的两个 Pod：
 
     [[1]]
 
-    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。运气好的话，一次更新也可能一个都不丢。
+    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。只有已经带上钩子的 Pod 才受保护，所以要先等这次修改发布完：
+
+    [[2]]
 terminating:
   source: m6sldo
   linted: 5iwm4g
@@ -124,9 +112,8 @@ terminating:
 
     [[1]]
 the-grace-period:
-  source: r33non
-  stale: b3sgo7
-  linted: ykpvuu
+  source: b3sgo7
+  linted: bjqdd7
   text: |-
     ## 宽限期、SIGKILL 与退出码 137
 
@@ -134,42 +121,45 @@ the-grace-period:
 
     但也不能让一个卡死的进程永远拖住发布，所以每个 Pod 都有期限，叫作**宽限期**（grace period），默认是 30 秒（002-30）。期限一到，kubelet 就发送任何进程都无法捕获或忽略的 **SIGKILL**（002-33）。这时的退出码是 137，即 128 加上该信号的编号 9。
 
-    钩子的代价就在这里。宽限期从删除时算起，而不是从 SIGTERM 算起，所以钩子每休眠一秒，收尾的时间就少一秒。如果钩子用完了整个宽限期，应用仍会收到 SIGTERM，但只能再运行 2 秒。
+    宽限期从删除时算起，而不是从 SIGTERM 算起，所以钩子每休眠一秒，收尾的时间就少一秒。这里的应用在收尾时要保存六个订单。
 
     [[1]]
 
-    因此，Pod 的 `spec` 中设置的 `terminationGracePeriodSeconds`，不能短于钩子的耗时加上最长的收尾时间。设得宽裕些也无妨，因为它是上限，不是固定的等待时间：Pod 提前收尾，就会提前退出。`kubectl delete --grace-period=SECONDS` 可以为单次删除另设上限。
+    如果钩子用完了整个宽限期，应用仍会收到 SIGTERM，但只能再运行 2 秒。
 
     [[2]]
+
+    因此，Pod 的 `spec` 中设置的 `terminationGracePeriodSeconds`，不能短于钩子的耗时加上最长的收尾时间。设得宽裕些也无妨，因为它是上限，不是固定的等待时间。`kubectl delete --grace-period=SECONDS` 可以为单次删除另设上限。
+
+    [[3]]
 the-grace-period/explorable1.title:
-  source: dc5sf8
-  stale: h59hxr
-  linted: t2gr8k
-  text: 钩子和收尾共用一个期限
+  source: h59hxr
+  linted: 7gc2c6
+  text: 宽限期必须容得下钩子和收尾
 the-grace-period/explorable1.alt:
-  source: rkzqkg
-  stale: pmarvj
-  linted: duoc44
-  text: 宽限期为 6 秒时，收尾进行到一半就被 SIGKILL 打断，没保存的订单都丢了。宽限期为 12 秒时，应用保存完所有订单，自行退出。
+  source: pmarvj
+  linted: 245lt8
+  text: preStop 休眠三秒之后，应用开始收尾，每秒保存六个订单中的一个。SIGKILL 一到，剩下的订单就丢了。宽限期达到九秒，应用就能保存全部订单，自行退出。
 the-grace-period/explorable1.controls.grace.label:
-  source: s6kebq
-  stale: dutfwa
-  linted: wact0j
-  text: 宽限期
+  source: dutfwa
+  linted: ogrwlu
+  text: 几秒后发送 SIGKILL
 the-grace-period/explorable1.controls.grace.format:
-  stale: odhkaj
+  source: odhkaj
+  linted: btnxlv
+  text: <<value>> 秒
 the-grace-period/explorable1.results.0.text:
-  source: b1rek6
-  stale: j1bd7q
-  linted: h9o6fd
-  text: '**<<endsAfter>> 秒后被 SIGKILL 杀死**。宽限期必须容得下钩子加收尾的时间。'
+  source: j1bd7q
+  linted: drv5fj
+  text: 丢失 <<ordersLost>> 个订单
 the-grace-period/explorable1.results.1.text:
-  source: aoyjhn
-  stale: 9qq1c4
-  linted: csij47
-  text: '**<<endsAfter>> 秒后正常退出**，不必等满宽限期。'
+  source: 9qq1c4
+  linted: gm2exx
+  text: 丢失 1 个订单
 the-grace-period/explorable1.results.2.text:
-  stale: 0itz8z
+  source: 0itz8z
+  linted: gltk6f
+  text: 订单全部保存
 events:
   source: ats4p9
   linted: wkpbqj
@@ -184,9 +174,8 @@ events:
 
     [[2]]
 when-the-signal-does-not-arrive:
-  source: kq8kfn
-  stale: x33lu6
-  linted: kv1ay9
+  source: x33lu6
+  linted: cy6kep
   text: |-
     ## 只有 PID 1 会收到 SIGTERM
 
@@ -198,7 +187,7 @@ when-the-signal-does-not-arrive:
 
     [[2]]
 
-    所以，应用既要有信号处理函数，又必须是 PID 1。可以直接把它作为容器的 `command`，也可以在脚本末尾写 `exec my-server`，让应用取代 shell。如果应用等的是别的信号，可以在镜像中用 `STOPSIGNAL` 指定；从 1.38 起，也可以用容器的 `lifecycle.stopSignal` 指定，这时还要设置 `spec.os.name`。
+    所以，应用既要有信号处理函数，又必须是 PID 1。可以直接把它作为容器的 `command`，也可以在脚本末尾写 `exec my-server`，让应用取代 shell。
 
     [[3]]
 when-the-signal-does-not-arrive/explorable1.title:
@@ -206,10 +195,9 @@ when-the-signal-does-not-arrive/explorable1.title:
   linted: trizrg
   text: 信号被 shell 挡住了
 when-the-signal-does-not-arrive/explorable1.caption:
-  source: f7oul7
-  stale: fmqrth
-  linted: 2tb5l7
-  text: 宽限期现在够长了。可是，收到 SIGTERM 的是哪个进程？
+  source: fmqrth
+  linted: r30x60
+  text: 宽限期足够长。可是，收到 SIGTERM 的是哪个进程？
 when-the-signal-does-not-arrive/explorable1.alt:
   source: lixkoq
   linted: c8gzwo
@@ -339,7 +327,12 @@ sidecars-stop-last:
 
     你的 Pod 里有辅助容器吗？普通容器是并行停止的，所以它可能比应用先退出。这时应把它声明为[边车容器](./pods.mdx#before-and-beside-the-application)，也就是设置了 `restartPolicy: Always` 的 Init 容器。边车容器等普通容器退出后才停止，最先启动的最后停止，所花的时间也算在同一个宽限期内。
 stop-signal:
-  stale: v15wkr
+  source: v15wkr
+  linted: tpe5qm
+  text: |-
+    ## 改用 SIGTERM 以外的信号
+
+    可以在镜像中用 `STOPSIGNAL` 指定；从 1.38 起，也可以用容器的 `lifecycle.stopSignal` 指定，这时还要设置 `spec.os.name`。
 what-survives:
   source: 5mrit8
   linted: s6z56u

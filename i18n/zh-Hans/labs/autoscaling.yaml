@@ -160,6 +160,10 @@ ready-for-noon/messages.autoscaler/down.next:
   source: dm6zpo
   linted: 8bzfd3
   text: 查看 `kubectl describe hpa shop` 中的 `Behavior`。
+ready-for-noon/messages.grows/stays.expected:
+  source: hicbp9
+  linted: lfg26i
+  text: 中午过后，HPA 也会减少副本
 ready-for-noon/phrases.other-target:
   source: x3nljk
   linted: jcwwaj
