@@ -164,6 +164,14 @@ ready-for-noon/messages.grows/stays.expected:
   source: hicbp9
   linted: lfg26i
   text: 中午过后，HPA 也会减少副本
+ready-for-noon/messages.grows/stays.happened:
+  source: 8omtaw
+  linted: xja5zt
+  text: 测试停止施加负载后，即使没有稳定窗口，`shop` 仍保持五个副本。
+ready-for-noon/messages.grows/stays.next:
+  source: xmvxbv
+  linted: nqejni
+  text: 查看 `shop.yaml` 中 HPA 的 `behavior`。
 ready-for-noon/phrases.other-target:
   source: x3nljk
   linted: jcwwaj

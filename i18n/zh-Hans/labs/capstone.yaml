@@ -96,17 +96,17 @@ build-the-image/messages.contents.next:
   linted: 88dl5o
   text: '`docker history registry.workbook.example/ferry:1.0` 中哪条指令加入了 `notes.txt`？'
 build-the-image/messages.contents/other.expected:
-  source: k2lue1
-  linted: czir25
-  text: 不对外提供这个目录里的其他文件
+  source: 63lvsc
+  linted: qcvfz5
+  text: 任何镜像层里都没有这个目录中的其他文件
 build-the-image/messages.contents/other.observed:
   source: g5tzh5
   linted: f9mk7s
   text: Dockerfile 也在镜像里
 build-the-image/messages.contents/other.happened:
-  source: yrujwd
-  linted: t291d1
-  text: 网站会把你的 `Dockerfile` 也公开出去。
+  source: r6p4ay
+  linted: rbp3qo
+  text: 镜像里还包含了你的 `Dockerfile`。
 build-the-image/messages.contents/other.next:
   source: nq3bf1
   linted: u9bs96
@@ -365,6 +365,18 @@ let-it-grow/messages.storm.next:
   source: x9k1bv
   linted: vb0eqa
   text: 查看 `kubectl get hpa` 的 TARGETS 列，以及 `kubectl describe hpa` 中的 Conditions。
+let-it-grow/messages.storm/stays.expected:
+  source: tk91bo
+  linted: 3kx3i2
+  text: 暴风雨过后网站会缩容
+let-it-grow/messages.storm/stays.happened:
+  source: oz4r31
+  linted: yg9foe
+  text: 在测试中，即使没有稳定窗口，网站仍保留着四个空闲的副本。
+let-it-grow/messages.storm/stays.next:
+  source: in8cby
+  linted: 88r442
+  text: 查看 `kubectl describe hpa` 中的 Metrics 和 Behavior，以及 `autoscaler.yaml` 中的 `behavior`。
 let-it-grow/messages.limit.expected:
   source: 27kiqw
   linted: dtibqp
@@ -434,15 +446,15 @@ let-it-grow/hints.2:
   linted: miizii
   text: '资源请求设为 `cpu: 100m`，资源限制设为 `memory: 64Mi`，并从 `ferry.yaml` 中删掉 `replicas`。再设置 `minReplicas: 2` 和 `maxReplicas: 4`。'
 lose-a-node/task:
-  source: wnbh07
-  linted: f1e3ob
+  source: 4aon3g
+  linted: snwypq
   text: |-
     # 第 5 步：应对节点故障
 
     集群现在有了第二个节点，但两个副本都在 `worker-2` 上。编辑 `ferry.yaml` 和 `budget.yaml`，做到以下几点：
 
     - 调度器把副本放在**不同的节点上**；
-    - 无论运行着多少个副本，排空都**一次只驱逐一个副本**，而且这个副本能在另一个节点上重新启动；
+    - 无论网站以后扩容到多大，排空都**一次只驱逐一个副本**，而且这个副本能在另一个节点上重新启动；
     - 如果 `worker-2` **断电**，网站能在一分钟内恢复服务。
 
     试试 `kubectl drain worker-2 --delete-emptydir-data`。检查时还会切断电源。
@@ -451,9 +463,9 @@ lose-a-node/steps.survives, replacement:
   linted: db6yq1
   text: 两个副本都在即将断电的 `worker-2` 上。在 `ferry.yaml` 中添加调度规则：两个节点都正常时副本要分开，只剩一个节点时可以放在一起。改好后点击“**提交配置**”。
 lose-a-node/steps.budget:
-  source: 3tzox8
-  linted: xygemq
-  text: 节点也会停机维护。补全 `budget.yaml`，无论 `ferry` 有多少副本，排空时每次都只驱逐一个。
+  source: 51n87m
+  linted: pnwo03
+  text: 节点也会停机维护。补全 `budget.yaml`，无论网站以后扩容到多大，排空时每次都只驱逐一个 `ferry` 副本。
 lose-a-node/checks.selector.title:
   source: ih2mf5
   linted: bfncwz
@@ -586,6 +598,18 @@ lose-a-node/messages.budget/scaled.next:
   source: wdl915
   linted: v293h6
   text: 副本数变化时，干扰预算的哪个字段含义保持不变？
+lose-a-node/messages.budget/percentage.expected:
+  source: krnp8o
+  linted: oi40we
+  text: 无论有多少副本，干扰预算都只允许驱逐一个
+lose-a-node/messages.budget/percentage.happened:
+  source: dyhv3g
+  linted: r1dhvj
+  text: '{found} 这样的预算会随网站一起变大，网站扩容后，排空就会同时驱逐多个副本。'
+lose-a-node/messages.budget/percentage.next:
+  source: nqks50
+  linted: 7s6s51
+  text: 副本数变化时，哪种取值保持不变？
 lose-a-node/hints.0:
   source: 41zmbl
   linted: pq95xm
@@ -599,8 +623,8 @@ lose-a-node/hints.2:
   linted: xq0re8
   text: '为 `app: ferry` 添加基于 `kubernetes.io/hostname` 的约束，设置 `maxSkew: 1`、`matchLabelKeys` 和 `nodeTaintsPolicy: Honor`。给干扰预算写上同样的选择器，以及 `maxUnavailable: 1`。'
 release-it/task:
-  source: bva6kr
-  linted: mpdf7f
+  source: hgs5rp
+  linted: zdg4jy
   text: |-
     # 第 2 步：发布
 
@@ -608,7 +632,7 @@ release-it/task:
 
     `curl -H 'Host: ferry.example' 203.0.113.10`
 
-    **发布时不能丢失任何请求**。场景会在乘客访问 Service `ferry` 的 80 端口期间替换 Pod。这个集群很繁忙，kube-proxy 最多会滞后 **3 秒**。
+    **发布时不能丢失任何请求**，也不能把请求发给服务进程还没有响应的 Pod。场景会在乘客访问 Service `ferry` 的 80 端口期间替换 Pod。这个集群很繁忙，kube-proxy 最多会滞后 **3 秒**。
 release-it/steps.running:
   source: 2xb91b
   linted: jjyy6d
@@ -621,9 +645,9 @@ release-it/steps.reachable:
 
     `curl -H 'Host: ferry.example' 203.0.113.10`
 release-it/steps.release:
-  source: nf0ecy
-  linted: nzm49h
-  text: 发布替换 Pod 时，乘客仍在访问 Service `ferry` 的 80 端口。即使 kube-proxy 最多滞后三秒，发布也要在 50 秒内完成，且不丢请求。
+  source: 7vvl36
+  linted: bobi76
+  text: 发布替换 Pod 时，乘客仍在访问 Service `ferry` 的 80 端口。即使 kube-proxy 最多滞后三秒，发布也要在 50 秒内完成，只使用有响应的 Pod，且不丢请求。
 release-it/checks.running.title:
   source: ayt7kz
   linted: pmr7gk
@@ -649,9 +673,9 @@ release-it/messages.running.expected:
   linted: eoa43p
   text: 副本数为 2/2，且都是最新版本
 release-it/messages.running.happened:
-  source: tdsnus
-  linted: 07woe2
-  text: '`ferry` 最终没有达到两个就绪且已更新的副本。'
+  source: 7rn12c
+  linted: tkjp2h
+  text: 网站最终的状态不是一个 Deployment 带两个就绪且已更新的副本。
 release-it/messages.running.next:
   source: alulv6
   linted: kd41sq
@@ -685,17 +709,17 @@ release-it/messages.release/probe.expected:
   linted: v534yl
   text: 服务进程能响应之后，Pod 才接收流量
 release-it/messages.release/probe.observed:
-  source: 7som1s
-  linted: gypfof
-  text: Pod 一启动就算作就绪
+  source: j49rf7
+  linted: nualt3
+  text: 没有服务进程的 Pod 也算作就绪
 release-it/messages.release/probe.happened:
   source: n3wsyp
   linted: 1zlxhu
   text: 新 Pod 可能在服务进程能响应之前就收到请求。
 release-it/messages.release/probe.next:
-  source: kfk6es
-  linted: 54kjwe
-  text: 在 `kubectl describe deployment ferry` 中找一找名为 Readiness 的那一行。
+  source: yftkiv
+  linted: w9p4gw
+  text: 在 `kubectl describe deployments` 中找一找名为 Readiness 的那一行。它检查的是什么？
 release-it/facts.secret:
   source: nrvg7j
   linted: 0eeiqp

@@ -474,6 +474,22 @@ rename-a-kustomization/messages.prunes.next:
   source: e2viqu
   linted: 6orqgn
   text: 只有旧的 Kustomization 需要关闭清理。
+rename-a-kustomization/messages.prunes/kept.expected:
+  source: fi2wbo
+  linted: r0rqlu
+  text: 从 Git 中删除的对象也会从集群中删除
+rename-a-kustomization/messages.prunes/kept.observed:
+  source: muo8v8
+  linted: i0fc41
+  text: 对象还在
+rename-a-kustomization/messages.prunes/kept.happened:
+  source: 19ltfp
+  linted: 9opxss
+  text: 测试向 Git 添加了一个 ConfigMap，随后又删除，但它仍留在集群里。
+rename-a-kustomization/messages.prunes/kept.next:
+  source: wofa5u
+  linted: pttrf1
+  text: 查看 `cluster/library.yaml`。这个 Kustomization 给它提交的每个对象都加上了什么？
 rename-a-kustomization/messages.data.expected:
   source: a59srm
   linted: 2c07kd

@@ -134,6 +134,18 @@ campus-gone/messages.serves.next:
   source: m3572r
   linted: s8un8z
   text: 查看命名空间 `prod` 的状态，以及其中残留 Pod 的 YAML。
+campus-gone/messages.serves/service.expected:
+  source: z8c25n
+  linted: 6n39l0
+  text: Service `campus` 在 8080 端口上有响应
+campus-gone/messages.serves/service.happened:
+  source: 88u2jr
+  linted: flxjw5
+  text: 网站的 Pod 已就绪，但发往它的 Service 的请求失败了。
+campus-gone/messages.serves/service.next:
+  source: ej0gyh
+  linted: npfbn9
+  text: 把 `kubectl describe service campus -n prod` 的输出与 `prod.yaml` 对比一下。
 campus-gone/messages.serves/forced.expected:
   source: 0pz38t
   linted: udsuyd

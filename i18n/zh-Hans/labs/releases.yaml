@@ -184,13 +184,13 @@ canary-by-replicas/checks.room.title:
   linted: v33583
   text: 运行的 Pod 不超过五个
 canary-by-replicas/messages.canary/version.expected:
-  source: vtje4m
-  linted: epsu02
-  text: shop-canary 使用镜像 workbook.example/web-app:2.0
+  source: 51owv1
+  linted: 43phql
+  text: 金丝雀使用镜像 workbook.example/web-app:2.0
 canary-by-replicas/messages.canary/version.happened:
-  source: wa882x
-  linted: gog9oz
-  text: '`shop-canary` 没有运行 `workbook.example/web-app:2.0`。'
+  source: 5xp47q
+  linted: 8f6cyy
+  text: 除 `shop` 之外，没有 Deployment 在运行 `workbook.example/web-app:2.0`。
 canary-by-replicas/messages.canary/version.next:
   source: 7tv8o0
   linted: mxz5es

@@ -1,10 +1,10 @@
 in-or-out/task:
-  source: jw5mpq
-  linted: ptp78s
+  source: psxe4p
+  linted: h7b8h9
   text: |-
     # 让每个副本拥有自己的存储
 
-    修复 `orders.yaml`：现在 Pod 一删，数据就丢了。有两个副本时，每个新 Pod 都应沿用对应旧 Pod 的名称，并且**只拿到自己的**数据。如果改了资源类型，记得删除旧对象。
+    修复 `orders.yaml`：现在 Pod 一删，数据就丢了。有两个副本时，每个新 Pod 都应沿用对应旧 Pod 的名称，并且**只拿到自己的**数据。工作负载的名称、标签和挂载路径保持不变。如果改了资源类型，记得删除旧对象。
 
     然后**预测**哪些存储能保留数据，以及下面五个系统该如何运行或访问：
 
@@ -14,9 +14,9 @@ in-or-out/task:
     - **MySQL** 的许可证只限一台机器使用，地址是 `192.0.2.10`。
     - **Zabbix** 运行在 `monitor.example.com` 上，负责监控集群。
 in-or-out/steps.remembers, own-book:
-  source: o39gld
-  linted: k7p7ls
-  text: '`orders` 一换 Pod 就会丢掉 `/data`，而且很快要扩到两个副本。修改 `orders.yaml`，使每个新 Pod 都沿用前一个的名称和数据，再点击“**提交配置**”。'
+  source: xbuc4p
+  linted: leplvc
+  text: '`orders` 一换 Pod 就会丢掉 `/data`，而且很快要扩到两个副本。修改 `orders.yaml`，但不要改工作负载的名称，使每个新 Pod 都沿用前一个的名称和数据，再点击“**提交配置**”。'
 in-or-out/steps.survives:
   source: mb27sd
   linted: jt7uef

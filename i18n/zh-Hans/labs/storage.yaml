@@ -116,14 +116,14 @@ grow-and-protect/simplified.0:
   linted: 2svyhx
   text: 模拟的卷不会真的限制大小，`df` 显示的是节点的磁盘。
 rescue-the-data/task:
-  source: bmh2gc
-  linted: mqo3kq
+  source: 6gkcs7
+  linted: 8lgw6r
   text: |-
     # PVC 不见了
 
     清理脚本删掉了 `orders` 和 `orders-test` 两个 PVC。Deployment `orders` 已经恢复，但它的 Pod 处于 `Pending` 状态。好在这个 StorageClass 会保留卷。
 
-    `claim.yaml` 是原来的 PVC 清单，直接提交只会得到一个新的空卷。把 PVC 连同原有的数据一起找回来。完成标准：下面的命令能输出一条真实的订单。
+    `claim.yaml` 是原来的 PVC 清单，直接提交只会得到一个新的空卷。找回这个 PVC，让它使用存有原来数据的那块磁盘。完成标准：下面的命令能输出一条真实的订单。
 
     [[1]]
 rescue-the-data/steps.bound, data:
