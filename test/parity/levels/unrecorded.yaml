@@ -18,8 +18,6 @@
     - termination/zero-downtime
 - reason: Their plays are written, but have not been recorded yet.
   levels:
-    - cni/after-the-crash
-    - cni/four-at-once
     - components/asleep-on-the-job
     - components/bind-two-pods
     - components/follow-a-deployment
@@ -28,14 +26,7 @@
     - components/running-but-unreachable
     - components/serve-without-kubectl
     - components/undying-pod
-    - etcd/crash-the-leader
-    - etcd/patch-night
     - etcd/restore-the-state
-    - etcd/sell-it-twice
-    - etcd/spare-members
-    - etcd/stale-read
-    - etcd/three-sites
-    - etcd/two-sales
     - ip-classes/call-every-host
     - ip-classes/five-classes
     - ip-classes/move-the-mask
@@ -59,3 +50,6 @@
     - pods/steal-the-address
     - pods/wake-the-shop
     - termination/catch-it-terminating
+- reason: Its verdict depends on timing. On a busy machine, the reference started etcd-1 when etcd-3 already led, so it took part in no election.
+  levels:
+    - etcd/crash-the-leader

@@ -9,7 +9,8 @@ crash-the-leader:
   wrong: only-starts
   startsOver: [reference]
   after: [lead etcd-2, "ssh etcd-1 ': >/var/log/etcd.log'"]
-  seconds: 3
+  isTimed: true
+  during: [sleep 3]
   substitutions: [{ because: "After the set-up, etcd-2 is made the leader, as it is in the simulation." }]
   checks:
     stopped:
