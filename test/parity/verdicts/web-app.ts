@@ -6,8 +6,11 @@ import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const { PORT, START_SECONDS, DRAIN_SECONDS, DRAIN_MODE, HTTP_PATHS, DATABASE_SERVICE_HOST } = process.env;
-const { READY_SECONDS, LATENCY_MS, DEPENDS_ON, KNOWN_PATHS, CONTROL_PORT, VERSION } = process.env;
+const { READY_SECONDS, LATENCY_MS, DEPENDS_ON, KNOWN_PATHS, CONTROL_PORT, VERSION, HEALTH_PATHS } = process.env;
 const paths = new Map(HTTP_PATHS?.split(",").map((entry) => entry.split("=") as [string, string]));
+const [livePath = "/livez", , fullPath] = HEALTH_PATHS?.split(",") ?? [];
+if (fullPath !== undefined) paths.set(fullPath, "200!");
+const knownPaths = HEALTH_PATHS === undefined ? KNOWN_PATHS : `/,${HEALTH_PATHS}`;
 const body =
   process.argv[2]?.replace("-text=", "") ?? (VERSION ? `Version: ${VERSION}\nHostname: ${hostname()}` : hostname());
 let isStopping = false;
@@ -21,7 +24,7 @@ const server = createServer(async ({ url = "" }, response) => {
   isHung = url === "/hang";
   const [status = defaultStatusOf(url), millis = 0] = paths.get(url)?.match(/\d+/g)?.map(Number) ?? [];
   await sleep(millis + delayMillis);
-  response.statusCode = url === "/livez" || (await isHealthy(url)) ? status : 503;
+  response.statusCode = url === livePath || (await isHealthy(url)) ? status : 503;
   if (isStopping && DRAIN_MODE === "close-connections") response.setHeader("Connection", "close");
   response.end(`${body}\n`);
 });
@@ -40,7 +43,7 @@ if (CONTROL_PORT !== undefined)
 for (let left = startSeconds; left > 0; left = isHung ? 1 : startSeconds - process.uptime()) await sleep(20);
 server.listen(Number(PORT ?? 8080));
 if (READY_SECONDS !== undefined)
-  setTimeout(() => console.log("warmed up"), Math.max(0, Number(READY_SECONDS) - process.uptime()) * 1000);
+  setTimeout(() => console.log("web-app: warmed up"), Math.max(0, Number(READY_SECONDS) - process.uptime()) * 1000);
 
 function change(url: string): string {
   const [, kind, amount] = url.split("/");
@@ -53,7 +56,7 @@ function change(url: string): string {
 }
 
 function defaultStatusOf(url: string): number {
-  return KNOWN_PATHS?.split(",").includes(url) === false ? 404 : 200;
+  return knownPaths?.split(",").includes(url) === false ? 404 : 200;
 }
 
 async function isHealthy(url: string): Promise<boolean> {

@@ -15,7 +15,7 @@ change:
 waitSeconds: 60
 diagnosis:
   - { run: <<listPods>>, shows: '^(?<POD><<web>>-\S+) +0/1 +\S+ +[1-9]' }
-  - { run: kubectl -n <<ns>> logs POD --previous, shows: warmed up }
+  - { run: kubectl -n <<ns>> logs POD --previous, shows: "app: warmed up" }
   - { run: <<showEvents>>, shows: "statuscode: 404" }
   - { run: <<showProbes>>, shows: "Startup:" }
 solution: ["sed -i 's|path: <<endpoint.unknown>>$|path: <<endpoint.live>>|' <<manifest>>", <<apply>>]
