@@ -81,7 +81,7 @@ export function collect(
 
 function collectLearner(learner: Learner, context: Context): LearnersWork {
   const { required, isPinned, terminal } = context;
-  const groups = Map.groupBy(learner.targets, (target) => target.id ?? target);
+  const groups = Map.groupBy(learner.targets, (target) => (learner.isList === true ? target : (target.id ?? target)));
   const keys = new Set([...required.map(({ id }) => id), ...groups.keys()]);
   const items: Item[] = [];
   const invalid: InvalidSubmission[] = [];

@@ -11,7 +11,7 @@
 //       hand-in-….json        a hand-in, which has a target for each exercise
 //
 // `class` and `class/ada` are both valid roots. The first is a class only if an option says so, or if an LMS has named its members.
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Exercise } from "../exercises/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { DEPTH_MAX, DIRECTORIES_MAX } from "../limits.ts";
@@ -47,6 +47,8 @@ export interface Learner extends Contents {
   readonly details?: Readonly<Record<string, string>>;
   /** Set if only its place says that the work is one person's. */
   readonly isUnconfirmed?: boolean;
+  /** Set for a directory of answers to no assignment. They may be anybody's, so each gets its own result. */
+  readonly isList?: boolean;
   /** Why the directory may hold the work of several people. */
   readonly doubt?: string;
   /** Why the directory could not be searched. */
@@ -72,12 +74,14 @@ export interface SearchRequest {
   readonly hasMoodleLateness: boolean;
   /** The name of the one learner whose work this is. */
   readonly learner: string | undefined;
-  readonly reports: readonly { readonly isImported?: boolean | undefined }[];
+  readonly reports: readonly { readonly isImported?: boolean; readonly isByLearner?: boolean }[];
 }
 
 export interface CohortOptions extends SearchRequest {
   /** The exercises that `--lab` names. */
   readonly labIds: readonly string[];
+  /** The lock file that holds for the work, if there is one. */
+  readonly lockFile?: unknown;
   /** Set if the paths are a part of one learner's work: the learner's name, and the directories of the other assignments. */
   readonly share?: { readonly learner: string; readonly excluded: readonly string[] };
 }
@@ -97,9 +101,20 @@ export function cohortOf(options: CohortOptions, terminal: Terminal): Cohort {
     contentsAt(one, options, terminal, DIRECTORIES_MAX * (members.length + 1)),
   );
   const learner = oneLearner(others.length > 0 ? diskDirectory(workingDirectory) : root, contents, options, terminal);
+  if (!isDeclared && isListOfAnswers(learner, root, options))
+    return { isClass: false, learners: [{ ...learner, isList: true }] };
   if (!isDeclared && !isFromLms) refuseRivals(learner, members, options, terminal);
   const isUnconfirmed = !isDeclared && !isOneUploader(members);
   return { isClass: false, learners: [{ ...learner, isUnconfirmed }] };
+}
+
+/** Whether the root has only submissions, side by side, of which some answer the same exercise, and no report would add them up. */
+function isListOfAnswers(learner: Learner, root: TreeDirectory, { lockFile, reports }: CohortOptions): boolean {
+  if (reports.some(({ isByLearner }) => isByLearner === true)) return false;
+  const isBeside = ({ directory, handIn }: Target): boolean =>
+    handIn === undefined && dirname(directory.path) === root.path;
+  const isAssigned = lockFile !== undefined || learner.locks.length > 0;
+  return !isAssigned && learner.targets.every(isBeside) && findRivals(learner, false) !== undefined;
 }
 
 function isOneUploader(members: readonly Member[]): boolean {

@@ -66,6 +66,20 @@ describe("several learners are never graded as one", () => {
   });
 });
 
+test("answers that lie side by side, without an assignment, each get their own result", async () => {
+  const { run, grade } = await withClass();
+  await run(`start ${LAB} answers/right --solution`);
+  await run(`start ${LAB} answers/wrong`);
+  const labs = [
+    { path: "answers/right", passed: true },
+    { path: "answers/wrong", passed: false },
+  ];
+  expect(await grade("answers")).toMatchObject({ code: 1, labs });
+  expect(await grade("answers --locked week")).toMatchObject(SEVERAL);
+  expect(await run("grade answers --reporter csv")).toMatchObject(SEVERAL);
+  expect(await grade("answers --learner ada")).toMatchObject({ code: 0, labs: [labs[0]] });
+});
+
 test("one learner is never graded as a class", async () => {
   const { grade } = await withClass();
   expect(await grade("week --class")).toMatchObject({ code: 2, error: expect.stringContaining("leave out --class") });

@@ -55,6 +55,8 @@ export interface Report {
   readonly showsPictures?: boolean;
   /** Whether it is the file that Canvas or Moodle imports. */
   readonly isImported?: boolean;
+  /** Whether it adds up each learner's results. */
+  readonly isByLearner?: boolean;
   /** `options` are those that repeat the grade of a class's first learner. */
   readonly write: (document: GradeDocument, options: string) => void;
 }
@@ -80,7 +82,7 @@ export function reportsOf(
   // Of the inputs, only a roster can also be an earlier report.
   refuseOverwriting(files, lms.roster === undefined ? [] : [lms.roster.file], terminal);
   return named.map(({ name, file }) => {
-    if (name === FEEDBACK) return { isForPrograms: false, write: feedbackFiles(file, terminal) };
+    if (name === FEEDBACK) return { isForPrograms: false, isByLearner: true, write: feedbackFiles(file, terminal) };
     const gradebook = gradebooks.get(name);
     if (gradebook !== undefined)
       return importReport(gradebook(importOptionsOf(lms), terminal), { name, file }, terminal);
@@ -96,7 +98,7 @@ export function reportsOf(
     const program = programInvocation(terminal);
     const writeText = writerOf({ name, file }, terminal);
     const write: Report["write"] = (document, options) => writeText(render(document, program, options));
-    return { isForPrograms, showsPictures: name === "markdown", write };
+    return { isForPrograms, showsPictures: name === "markdown", isByLearner: ["csv", "html"].includes(name), write };
   });
 }
 
