@@ -1,5 +1,5 @@
 description: >-
-  The Deployment `<<web>>` runs in the namespace `<<ns>>`. Its server also uses the database `<<api>>`, which another
+  The Deployment `<<web>>` runs in the namespace `<<ns>>`, and gets requests on port <<webPort>>. Its server also uses the database `<<api>>`, which another
   team runs outside the cluster, but customers can do without it.
 
 task: |-

@@ -4,7 +4,7 @@ exposedBy: A cleanup script deleted both Pods, and their ReplicaSet replaced the
 explanation: >-
   The server opens its port only when it has loaded them all, which takes <<startSeconds>> seconds. The startup probe allowed
   <<startup.attempts>> attempts, <<startup.period>> seconds apart, so the kubelet killed each container while it was loading, and the next one began again. Any budget
-  that outlasts the start repairs this, and twice that time leaves room for a slower one.
+  that outlasts the start repairs this, and twice that time or more leaves room for a slower one.
 rule: The startup budget, `periodSeconds` × `failureThreshold`, must outlast the slowest start.
 diagnosis:
   - No Pod is ready, and the containers are being restarted.
