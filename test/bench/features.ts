@@ -5,7 +5,7 @@
  */
 import { join, resolve } from "node:path";
 import { chromium, type Page } from "@playwright/test";
-import { drawIncident, drawPaper } from "@workbook/labs";
+import { drawIncident, drawPaper, INCIDENT_SUBJECTS } from "@workbook/labs";
 import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { serveStaticSite } from "../../src/server/static-site.ts";
@@ -35,7 +35,19 @@ async function run(page: Page, line: string): Promise<void> {
   await prints(page, "ended-0");
 }
 
-const incident = drawIncident(dataFiles, { seed: 4242, level: 2 })!;
+function incidentFeature(id: string): Feature {
+  return {
+    address: `incidents/?${id.replace("/", "=")}`,
+    steps: {
+      opens: (page) => shows(page, PROMPT),
+      "is checked": async (page) => {
+        await press(page, "Check my answer");
+        await shows(page, ".wb-verdict[data-digest]");
+      },
+    },
+  };
+}
+
 const paper = drawPaper({ exam: "cka", seed: 7 }, { exams: curricula.exams, source: dataFiles })!;
 
 const FEATURES: Readonly<Record<string, Feature>> = {
@@ -63,16 +75,13 @@ const FEATURES: Readonly<Record<string, Feature>> = {
     address: "playground/",
     steps: { opens: (page) => shows(page, PROMPT), "runs a command": (page) => run(page, "kubectl get pods -A") },
   },
-  incident: {
-    address: `incidents/?${incident.replace("/", "=")}`,
-    steps: {
-      opens: (page) => shows(page, PROMPT),
-      "is checked": async (page) => {
-        await press(page, "Check my answer");
-        await shows(page, ".wb-verdict[data-digest]");
-      },
-    },
-  },
+  incident: incidentFeature(drawIncident(dataFiles, { seed: 4242, level: 2 })!),
+  ...Object.fromEntries(
+    INCIDENT_SUBJECTS.map((subject) => [
+      `incident on ${subject}`,
+      incidentFeature(drawIncident(dataFiles, { subject, seed: 4242, level: 1 })!),
+    ]),
+  ),
   "full CKA paper": {
     address: `exam/?${paper.replace("/", "=")}`,
     steps: {
