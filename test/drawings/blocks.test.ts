@@ -42,10 +42,10 @@ test("the ranges and Pod addresses are those in the chapter's text", () => {
 });
 
 test.each([
-  ["the-top-route-wins", ["default: server replies", "10.244.0.0/24: no reply"]],
+  ["the-top-route-wins", ["default: database replies", "10.244.0.0/24: no reply"]],
   ["how-far-it-reaches", ["only the sender itself", "worker-2 replies", "database replies"]],
   ["three-errors", ["No route to host", "timed out", "Connection refused"]],
-  ["a-service-takes-the-address", ["database replies", "Service test-db replies"]],
+  ["a-service-takes-the-address", ["billing replies", "Service test-db replies"]],
 ])("the steps of %s end as %j", (id, outcomes) => {
   const map = run(id).pictures[0] as AddressMap;
   expect([...map.earlier!, map].map((step) => outcomeOf(step).outcome)).toEqual(outcomes);

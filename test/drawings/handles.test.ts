@@ -4,12 +4,19 @@ import { prerender } from "react-dom/static";
 import { stringify } from "yaml";
 import { describe, expect, test } from "vitest";
 import { loadComponent } from "../../src/pictures/drawings/load.ts";
+import type { AddressMap, Cable } from "../../src/pictures/drawings/addresses/address-map/model.ts";
 import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
 import { Driver } from "../../src/pictures/explorable/explorable-driver.ts";
 import { handleOf } from "../../src/pictures/explorable/handle.ts";
 import { recordedEngine } from "../../src/pictures/explorable/recorded-engine.ts";
 import { cardOf, readExplorable } from "../../src/tools/site-data/explorables.ts";
 import { specs } from "./play.ts";
+
+const THRESHOLDS = {
+  "hook-waits-for-the-proxy": "3 s or more: No request fails",
+  "grace-runs-out": "9 s or more: All orders saved",
+  "free-bits": "/26 or more: Sent to the gateway",
+};
 
 const cards = new Map([...specs].flatMap(([id, spec]) => (spec.handle === undefined ? [] : [[id, cardOf(spec)]])));
 
@@ -26,6 +33,11 @@ test.each([
   const card = cards.get(id)!;
   const { stops } = handleOf(card, { snapshot: card.first, hasActed: false })!;
   expect(stops.filter(({ tone }) => tone === "good").map(({ value }) => value)).toEqual(values);
+});
+
+test("a longer prefix in the Pod only moves the loss to its node", () => {
+  const losses = runsOf("free-bits").map(({ pictures }) => ((pictures[0] as AddressMap).scene as Cable).losses.join());
+  expect(losses).toEqual(["web", "web", "worker-1", "worker-1", "worker-1", "worker-1"]);
 });
 
 test("exactly the requests after SIGTERM fail, and each one that is counted has a face", () => {
@@ -59,7 +71,7 @@ describe.each([...cards])("%s", (id, card) => {
     }
   });
 
-  test("draws one slider and its verdict at each stop, and invites the touch only at first", async () => {
+  test("draws one slider, its verdict and the threshold at each stop, and invites the touch only at first", async () => {
     const [options] = spec.pictures;
     const Drawing = await loadComponent(options.view);
     for (const snapshot of runsOf(id)) {
@@ -71,6 +83,7 @@ describe.each([...cards])("%s", (id, card) => {
       const markup = await new Response((await prerender(createElement(Drawing, props))).prelude).text();
       expect(markup.match(/aria-valuenow="\d+"/g)).toEqual([`aria-valuenow="${snapshot.values[spec.handle]}"`]);
       expect(markup).toContain(`>${handle.result.text}<`);
+      expect(markup).toContain(`>${THRESHOLDS[id]}<`);
       expect(markup.includes(">drag<")).toBe(!hasActed);
       expect(markup).not.toContain("NaN");
     }

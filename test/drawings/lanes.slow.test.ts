@@ -90,8 +90,10 @@ test("a figure's handover outlines no goal, and has a face for each request that
   expect(story!.customers!.filter(({ isOk }) => !isOk)).toHaveLength(Number(values["lost"]));
 });
 
-test("a figure whose orders are lost shows no smiling customers", () => {
-  expect(lanes("shell-keeps-the-signal").story!.customers).toBeUndefined();
+test("a figure whose orders are lost shows no smiling customers, and only the Pod's lane", () => {
+  const picture = lanes("shell-keeps-the-signal");
+  expect(picture.story!.customers).toBeUndefined();
+  expect(picture.lanes.map(({ icon }) => icon)).toEqual(["pod"]);
 });
 
 test("kept connections are cut at the exit, unless the application closes them after SIGTERM", () => {

@@ -131,15 +131,20 @@ test("a handle's outcome follows the mouse and the keyboard @ci", async ({ page 
   await reach(figure);
   const [handle, verdict] = [figure.getByRole("slider"), figure.getByRole("status")];
   await expect(handle).toHaveCount(1);
-  await expect(verdict).toHaveText("12 requests fail");
+  await expect(verdict).toHaveText("19 requests fail");
 
-  const { x, y, height } = (await handle.locator(".drawing-knob").boundingBox())!;
-  await page.mouse.move(x + 20, y + height / 2);
+  const xOf = async (label: string): Promise<number> => {
+    const { x, width } = (await figure.getByText(label, { exact: true }).boundingBox())!;
+    return x + width / 2;
+  };
+  const knob = handle.locator(".drawing-knob");
+  await knob.hover();
+  const { y } = (await knob.boundingBox())!;
   await page.mouse.down();
-  await page.mouse.move(x + 150, y, { steps: 4 });
+  await page.mouse.move(await xOf("2 s"), y, { steps: 4 });
   await expect(verdict).toHaveText("5 requests fail");
-  await page.mouse.move(x + 270, y, { steps: 4 });
-  await expect(figure.locator("svg")).toContainText("No request fails");
+  await page.mouse.move(await xOf("3 s"), y, { steps: 4 });
+  await expect(figure.locator("svg").getByText("No request fails", { exact: true })).toBeVisible();
   await page.mouse.up();
   await expect(handle).toHaveAttribute("aria-valuetext", "3 s");
 

@@ -37,6 +37,7 @@ meta.description:
   text: '**没有应答**。数据包根本到不了路由器，发往 `10.245.0.80` 的却能到。'
 classes-are-history:
   source: 45fipx
+  stale: w1vci1
   linted: thn1wc
   text: |-
     ## A 到 E 五类地址
@@ -58,6 +59,7 @@ classes-are-history:
     [[1]]
 networks-masks-and-cidr:
   source: x7eafa
+  stale: pqgobx
   linted: uceswo
   text: |-
     ## CIDR：前缀与子网掩码
@@ -77,10 +79,12 @@ networks-masks-and-cidr:
     [[2]]
 networks-masks-and-cidr/explorable1.title:
   source: h0glz6
+  stale: c99426
   linted: p3pk2x
   text: 前缀决定 web 找不找路由器
 networks-masks-and-cidr/explorable1.alt:
   source: rheg43
+  stale: jjomh9
   linted: cvemhq
   text: 前缀为 24 位或 25 位时，数据库的地址在 web 的子网里，web 就在自己的链路上找它，却得不到应答。从 26 位起，两者的前缀不同了，数据包经过路由器，数据库就有了响应。
 networks-masks-and-cidr/explorable1.controls.prefix.label:
@@ -89,14 +93,17 @@ networks-masks-and-cidr/explorable1.controls.prefix.label:
   text: 前缀长度
 networks-masks-and-cidr/explorable1.results.0.text:
   source: bg20kn
+  stale: p8tsu6
   linted: roc9q2
   text: 当成了邻居：没有应答
 networks-masks-and-cidr/explorable1.results.1.text:
   source: u93wam
+  stale: 0vpvku
   linted: 088z62
   text: 经路由器收到响应
 routes-where-a-packet-goes-next:
   source: wtlbxg
+  stale: 6tvtxa
   linted: mu2i0v
   text: |-
     ## 路由与最长前缀匹配
@@ -128,10 +135,12 @@ routes-where-a-packet-goes-next/explorable1.alt:
   text: 10.245.0.80 只有默认路由覆盖，它有应答。10.244.0.80 还被通往本节点 Pod 的路由覆盖，这条路由优先，所以 ping 出不了节点。
 routes-where-a-packet-goes-next/explorable1.pictures.0.steps.0.label:
   source: 0b9z57
+  stale: uoazd0
   linted: m10jnz
   text: ping 10.245.0.80
 routes-where-a-packet-goes-next/explorable1.pictures.0.steps.1.label:
   source: qw4j4o
+  stale: iumm50
   linted: x2vr4u
   text: ping 10.244.0.80
 routes-where-a-packet-goes-next/explorable1.results.0.text:
@@ -140,6 +149,7 @@ routes-where-a-packet-goes-next/explorable1.results.0.text:
   text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
   source: 0icd78
+  stale: bx8t35
   linted: l5u0rd
   text: |-
     ## 消除重叠
@@ -155,6 +165,7 @@ plan-a-clusters-addresses:
     [[2]]
 special-addresses:
   source: iviibw
+  stale: becfq7
   linted: 5mioan
   text: |-
     ## 特殊地址：回环地址与 0.0.0.0
@@ -174,6 +185,7 @@ special-addresses/explorable1.caption:
   text: '`worker-1` 向三种地址发 ping。主机下方的线标出了每个 ping 能走多远。'
 special-addresses/explorable1.alt:
   source: fo6tdm
+  stale: ujomuo
   linted: qbtflk
   text: 发往 127.0.0.1 的 ping 不会离开本机。发往链路本地地址的能到达邻居，发往私有地址的则能通过路由器。
 special-addresses/explorable1.pictures.0.steps.0.label:
@@ -186,14 +198,17 @@ special-addresses/explorable1.pictures.0.steps.1.label:
   text: 链路本地 169.254.x
 special-addresses/explorable1.pictures.0.steps.2.label:
   source: n8wd9r
+  stale: dn0aqu
   linted: ypzhuz
   text: 私有 10.x
 special-addresses/explorable1.results.0.text:
   source: 6i4bzy
+  stale: 9ufja8
   linted: jtv7h3
   text: '**只有私有地址能通过路由器**。回环地址出不了本机，链路本地地址出不了所在链路。'
 link-local:
   source: of946o
+  stale: xlh61o
   linted: vof8le
   text: |-
     ## 链路本地地址、广播与组播
@@ -222,6 +237,7 @@ private-addresses:
     [[1]]
 read-the-error:
   source: yjgy18
+  stale: prf4bv
   linted: 5556c7
   text: |-
     ## No route to host，还是 connection refused？
@@ -265,49 +281,9 @@ read-the-error/explorable1.results.0.text:
   source: sjqtsc
   linted: r9i4r9
   text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
-where-does-a-block-end:
-  source: tex4hc
-  linted: 3kqmcc
-  text: |-
-    ## Service CIDR 重叠时
-
-    几个月都平安无事。直到一天早上，`web` 仍然连得上，所有的表却都空了。同事刚为测试数据库创建了一个 Service，看看它的地址：
-
-    [[1]]
-
-    Service 的地址来自 **Service CIDR**（Service 网段），而我们数据库的地址也在其中。默认没有哪条路由对应这个网段，所以重叠一直没有暴露，直到 API 服务器恰好选中这个地址。
-
-    [[2]]
-
-    节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
-
-    [[3]]
-where-does-a-block-end/explorable1.title:
-  source: q0v9cr
-  linted: v6lxr7
-  text: 新 Service 占用了数据库的地址
-where-does-a-block-end/explorable1.caption:
-  source: u78gmd
-  linted: fasv9m
-  text: 数据库的地址在 Service CIDR 里，而这个网段没有对应的路由。
-where-does-a-block-end/explorable1.alt:
-  source: hegn3m
-  linted: s120dn
-  text: 起初，web 能访问 10.96.4.7 上的数据库。Service test-db 分到同一个地址后，连接就止步于这个 Service。
-where-does-a-block-end/explorable1.pictures.0.steps.0.label:
-  source: fshxs2
-  linted: w913rb
-  text: 最初几个月
-where-does-a-block-end/explorable1.pictures.0.steps.1.label:
-  source: z1eb65
-  linted: g3tyvm
-  text: 新建了 Service
-where-does-a-block-end/explorable1.results.0.text:
-  source: 5uegwu
-  linted: 5doggw
-  text: '**响应的是 Service，而不是数据库**，所以 `web` 看不到任何报错。'
 nodes-pods-and-services:
   source: i0wj1r
+  stale: 4xd840
   linted: a0n3y9
   text: |-
     ## 集群 CIDR、Pod CIDR 与 Service CIDR
@@ -337,6 +313,51 @@ nodes-pods-and-services/explorable1.results.0.text:
   source: c8tdf9
   linted: wmljl5
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
+where-does-a-block-end:
+  source: tex4hc
+  stale: 7rjtf7
+  linted: 3kqmcc
+  text: |-
+    ## Service CIDR 重叠时
+
+    几个月都平安无事。直到一天早上，`web` 仍然连得上，所有的表却都空了。同事刚为测试数据库创建了一个 Service，看看它的地址：
+
+    [[1]]
+
+    Service 的地址来自 **Service CIDR**（Service 网段），而我们数据库的地址也在其中。默认没有哪条路由对应这个网段，所以重叠一直没有暴露，直到 API 服务器恰好选中这个地址。
+
+    [[2]]
+
+    节点还没查路由，连接就被 kube-proxy 的规则改了去向，所以 `ip route get` 给不了任何线索。
+
+    [[3]]
+where-does-a-block-end/explorable1.title:
+  source: q0v9cr
+  stale: x3hz2v
+  linted: v6lxr7
+  text: 新 Service 占用了数据库的地址
+where-does-a-block-end/explorable1.caption:
+  source: u78gmd
+  stale: cuknpw
+  linted: fasv9m
+  text: 数据库的地址在 Service CIDR 里，而这个网段没有对应的路由。
+where-does-a-block-end/explorable1.alt:
+  source: hegn3m
+  stale: rrwkv9
+  linted: s120dn
+  text: 起初，web 能访问 10.96.4.7 上的数据库。Service test-db 分到同一个地址后，连接就止步于这个 Service。
+where-does-a-block-end/explorable1.pictures.0.steps.0.label:
+  source: fshxs2
+  linted: w913rb
+  text: 最初几个月
+where-does-a-block-end/explorable1.pictures.0.steps.1.label:
+  source: z1eb65
+  linted: g3tyvm
+  text: 新建了 Service
+where-does-a-block-end/explorable1.results.0.text:
+  source: 5uegwu
+  linted: 5doggw
+  text: '**响应的是 Service，而不是数据库**，所以 `web` 看不到任何报错。'
 the-node-that-gets-no-pod-cidr:
   source: j441a6
   linted: sbyumj

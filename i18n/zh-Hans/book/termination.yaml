@@ -4,6 +4,7 @@ meta.description:
   text: 介绍删除 Pod 时发生了什么、宽限期如何计算，以及怎样做到停止时不丢请求、不丢数据。
 (top):
   source: e6po9n
+  stale: weppq1
   linted: 63eok9
   text: |-
     有些错误只在发布时出现：零星几个请求失败，随后一切又恢复正常。新旧两个版本都是健康的，日志里也查不到任何异常。
@@ -45,6 +46,7 @@ meta.description:
   text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
   source: l2ip85
+  stale: z689zc
   linted: b6oltg
   text: |-
     ## 删除 Pod 会引发竞态
@@ -54,8 +56,29 @@ one-deletion-starts-two-independent-sequences:
     一方的路径很短：Pod 所在节点上的 kubelet 向应用发送名为 **SIGTERM** 的信号，请它退出（002-29），很多应用一收到就照办了。
 
     另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。
+one-deletion-starts-two-independent-sequences/explorable1.title:
+  stale: l1vggc
+one-deletion-starts-two-independent-sequences/explorable1.alt:
+  stale: yvx9cy
+one-deletion-starts-two-independent-sequences/explorable1.controls.pause.label:
+  source: ipfaiq
+  linted: 1lvun7
+  text: 几秒后发送 SIGTERM
+one-deletion-starts-two-independent-sequences/explorable1.controls.pause.format:
+  source: odhkaj
+  linted: btnxlv
+  text: <<value>> 秒
+one-deletion-starts-two-independent-sequences/explorable1.results.0.text:
+  source: 4xwexm
+  linted: w70y1i
+  text: <<lost>> 个请求失败
+one-deletion-starts-two-independent-sequences/explorable1.results.1.text:
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 prestop-hook:
   source: monlfr
+  stale: 8qczn4
   linted: nm2ukq
   text: |-
     ## 用 preStop 钩子推迟 SIGTERM
@@ -65,30 +88,6 @@ prestop-hook:
     [[1]]
 
     休眠要足够长，让最慢的代理也来得及更新，而最慢的可能是外部负载均衡器。`sleep` 由 kubelet 自己执行。钩子也可以发送 HTTP 请求，或者用 `exec` 运行镜像里的程序。
-prestop-hook/explorable1.title:
-  source: a4tqd6
-  linted: huxl55
-  text: 休眠长过 kube-proxy 的延迟，请求才不再失败
-prestop-hook/explorable1.alt:
-  source: g79xkx
-  linted: 2zet3l
-  text: Pod 删除后，kube-proxy 还会向它发送将近三秒的请求。SIGTERM 之后到达的请求都会失败。preStop 休眠达到三秒，就没有请求失败了。
-prestop-hook/explorable1.controls.pause.label:
-  source: ipfaiq
-  linted: 1lvun7
-  text: 几秒后发送 SIGTERM
-prestop-hook/explorable1.controls.pause.format:
-  source: odhkaj
-  linted: btnxlv
-  text: <<value>> 秒
-prestop-hook/explorable1.results.0.text:
-  source: 4xwexm
-  linted: w70y1i
-  text: <<lost>> 个请求失败
-prestop-hook/explorable1.results.1.text:
-  source: 7hinrv
-  linted: f7mht3
-  text: 没有请求失败
 count-the-lost-requests:
   source: 4zcf1m
   linted: 3yzu6j
@@ -104,6 +103,7 @@ count-the-lost-requests:
     [[2]]
 terminating:
   source: m6sldo
+  stale: kiwk68
   linted: 5iwm4g
   text: |-
     ## Terminating：已删除，但仍在运行
@@ -113,6 +113,7 @@ terminating:
     [[1]]
 the-grace-period:
   source: b3sgo7
+  stale: 1bfvlv
   linted: bjqdd7
   text: |-
     ## 宽限期、SIGKILL 与退出码 137
@@ -175,6 +176,7 @@ events:
     [[2]]
 when-the-signal-does-not-arrive:
   source: x33lu6
+  stale: v2osk7
   linted: cy6kep
   text: |-
     ## 只有 PID 1 会收到 SIGTERM
@@ -196,6 +198,7 @@ when-the-signal-does-not-arrive/explorable1.title:
   text: 信号被 shell 挡住了
 when-the-signal-does-not-arrive/explorable1.caption:
   source: fmqrth
+  stale: 83llot
   linted: r30x60
   text: 宽限期足够长。可是，收到 SIGTERM 的是哪个进程？
 when-the-signal-does-not-arrive/explorable1.alt:
@@ -259,6 +262,7 @@ rolling-out-without-losing-requests/explorable1.results.2.text:
   text: '**一次换一个**。新 Pod 就绪了，旧 Pod 才退出。调大任何一个参数，都能加快更新。'
 kept-connections:
   source: 7nyu6a
+  stale: fm7l8r
   linted: 75v1m5
   text: |-
     ## 生产环境：长连接
@@ -278,6 +282,7 @@ kept-connections/explorable1.title:
   text: 休眠再久，连接也还在
 kept-connections/explorable1.caption:
   source: ys9fua
+  stale: 0kmipg
   linted: vzm013
   text: 休眠时间已经远超 kube-proxy 的滞后时间，但这些客户端一直不断开连接。
 kept-connections/explorable1.alt:
@@ -321,18 +326,12 @@ recipe:
     [你自己的服务](./capstone.mdx)一章把这份配置放进一整套清单，还会测试你的清单丢不丢请求。你也可以[把这些设置放在一起试试](/explore/lost-requests/)。
 sidecars-stop-last:
   source: pm5wpl
+  stale: bt0ljm
   linted: q8qyxq
   text: |-
     ## 边车容器最后停止
 
     你的 Pod 里有辅助容器吗？普通容器是并行停止的，所以它可能比应用先退出。这时应把它声明为[边车容器](./pods.mdx#before-and-beside-the-application)，也就是设置了 `restartPolicy: Always` 的 Init 容器。边车容器等普通容器退出后才停止，最先启动的最后停止，所花的时间也算在同一个宽限期内。
-stop-signal:
-  source: v15wkr
-  linted: tpe5qm
-  text: |-
-    ## 改用 SIGTERM 以外的信号
-
-    可以在镜像中用 `STOPSIGNAL` 指定；从 1.38 起，也可以用容器的 `lifecycle.stopSignal` 指定，这时还要设置 `spec.os.name`。
 what-survives:
   source: 5mrit8
   linted: s6z56u

@@ -106,6 +106,8 @@ router:
   source: uvn5tg
   linted: pjzrsq
   text: 路由器
+gateway:
+  stale: ve3jc0
 shared:
   source: ac0kbh
   linted: 2u4bx4

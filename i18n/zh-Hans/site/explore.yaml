@@ -42,6 +42,8 @@ drag:
   source: 0pzics
   linted: vjwkkk
   text: 拖动
+threshold:
+  stale: v94jkg
 was:
   source: z99h84
   linted: vlw3b2

@@ -136,8 +136,8 @@ export interface DrawingProps<Content, Options = Values> {
 export interface FigureHandle {
   /** The name of its control. */
   readonly name: string;
-  /** Each of its values, with the tone of the result that the engine has found there. */
-  readonly stops: readonly { readonly value: number; readonly tone: ExplorableResult["tone"] }[];
+  /** Each of its values, with the result that the engine has found there. */
+  readonly stops: readonly (ExplorableResult & { readonly value: number })[];
   /** The result of the run that is drawn. */
   readonly result: ExplorableResult;
   readonly isTouched: boolean;

@@ -11,7 +11,7 @@ export function handleOf(
   const { handle: name } = spec;
   if (name === undefined) return undefined;
   const stops = [first, ...otherRuns]
-    .map(({ values }) => ({ value: Number(values[name]), tone: resultOf(spec, values).tone }))
+    .map(({ values }) => ({ ...resultOf(spec, values), value: Number(values[name]) }))
     .toSorted((one, other) => one.value - other.value);
   return { name, stops, result: resultOf(spec, snapshot.values), isTouched: hasActed };
 }

@@ -9,13 +9,13 @@ import { widthOf } from "../../kit/layout/fit.ts";
 import { Icon } from "../../kit/shapes/icons.tsx";
 import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import { octetsOf } from "./addresses.ts";
-import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
-import type { Address, AddressMap, Host } from "./model.ts";
+import { HostShape, Packets } from "./host-shape.tsx";
+import type { Address, AddressMap } from "./model.ts";
 
 /** The bits of the first three numbers, and the values of the last. */
 const FIXED_BITS = 24;
 const VALUES = 256;
-const ROWS = { router: 36, hosts: 100, ruler: 142, bits: 230, rail: 326 };
+const ROWS = { gateway: 36, hosts: 100, ruler: 142, bits: 230, rail: 346 };
 const RULER_HEIGHT = 26;
 const CELL = { height: 32, gap: 4 };
 const WIDE = { margin: 40, scale: 1.35, name: 110, numbers: 120, right: 70, digits: 17 };
@@ -24,7 +24,8 @@ const TINT = "color-mix(in srgb, var(--act) 24%, var(--surface))";
 
 export function PrefixScene(props: HandleProps<AddressMap>): ReactNode {
   const { data, size, handle } = props;
-  const [sender, target] = data.scene.kind === "cable" ? data.scene.hosts : [];
+  if (data.scene.kind !== "cable") return null;
+  const [sender, target] = data.scene.hosts;
   const [subnet] = data.ranges;
   if (sender?.address?.prefixLength === undefined || target?.address === undefined || subnet === undefined) return null;
   const { prefixLength } = sender.address;
@@ -35,27 +36,18 @@ export function PrefixScene(props: HandleProps<AddressMap>): ReactNode {
   const bitsLeft = sizes.name + sizes.numbers;
   const pitch = (size.width - bitsLeft - sizes.right) / 8;
   const xOfBit = (bit: number): number => bitsLeft + pitch * (bit - FIXED_BITS);
-  const verdictX = to.x + HOST_RADIUS * sizes.scale + 18;
+  const verdictX = to.x + 22;
+  const isSent = !data.scene.losses.includes(sender.name);
   const bits = { sizes, xOfBit, prefixLength };
   return (
     <HandleSheet {...props} rail={{ y: ROWS.rail, xOf: xOfBit, text: `/${prefixLength}`, stemTo: ROWS.bits - 6 }}>
       <Ruler xOf={xOfValue} first={subnet.first % VALUES} size={subnet.size} />
-      <Call from={from} to={to} target={target} scale={sizes.scale} />
+      <Call from={from} to={to} isSent={isSent} scale={sizes.scale} />
       <Pin x={from.x} name={sender.name} address={sender.address} />
       <Pin x={to.x} name={target.name} address={target.address} />
-      <HostShape
-        {...from}
-        icon={sender.icon}
-        scale={sizes.scale}
-        mood={target.state === "replied" ? "happy" : "angry"}
-      />
-      <HostShape
-        {...to}
-        icon={target.icon}
-        scale={sizes.scale}
-        mood={target.state === "replied" ? "happy" : "waiting"}
-      />
-      <HandleVerdict handle={handle} x={verdictX} y={ROWS.hosts - 6} room={size.width - verdictX} />
+      <HostShape {...from} icon={sender.icon} scale={sizes.scale} mood={isSent ? "waiting" : "angry"} />
+      <HostShape {...to} icon={target.icon} scale={sizes.scale} mood="waiting" />
+      <HandleVerdict handle={handle} x={verdictX} y={ROWS.gateway} room={size.width - verdictX} />
       <Label x={xOfBit(prefixLength) - 8} y={ROWS.bits - 13} anchor="end" font="bold" ink={INK.act}>
         {addressMapText.prefixBits()}
       </Label>
@@ -86,7 +78,7 @@ function Ruler({ xOf, first, size }: RulerProps): ReactNode {
   const label = addressMapText.subnetOf({ count: size });
   // It stands beside a subnet that is too small for it.
   const indent = 8 + (widthOf(label, "bold") > covered.width ? covered.width : 0);
-  const top = ROWS.router + 26;
+  const top = ROWS.gateway + 26;
   return (
     <>
       <rect x={xOf(0)} y={ROWS.ruler} width={xOf(VALUES) - xOf(0)} height={RULER_HEIGHT} fill="var(--sunken)" />
@@ -125,25 +117,25 @@ function Pin({ x, name, address }: { readonly x: number } & Pick<BitsProps, "nam
 }
 
 interface CallProps extends Readonly<Record<"from" | "to", Point>> {
-  readonly target: Host;
+  readonly isSent: boolean;
   readonly scale: number;
 }
 
-/** The only path leads through the router. Packets that look for the host on the sender's link end halfway to it. */
-function Call({ from, to, target, scale }: CallProps): ReactNode {
-  const router = { x: (from.x + to.x) / 2, y: ROWS.router };
-  const path = [from, { ...router, x: from.x }, { ...router, x: to.x }, to];
+/**
+ * The only path leads through the gateway. The sender's prefix decides only whether packets are sent there, so they are
+ * drawn no further. Those that look for the host on the sender's link end halfway to it.
+ */
+function Call({ from, to, isSent, scale }: CallProps): ReactNode {
+  const gateway = { x: (from.x + to.x) / 2, y: ROWS.gateway };
+  const toGateway = [from, { ...gateway, x: from.x }, gateway];
+  const path = [...toGateway, { ...gateway, x: to.x }, to];
   return (
     <>
       <Wire points={path} ink="color-mix(in srgb, var(--edge) 30%, var(--surface))" width={10} />
-      {target.state === "replied" ? (
-        <Packets points={path} share={1} />
-      ) : (
-        <Packets points={[from, { ...from, x: router.x }]} share={1} isLost />
-      )}
-      <Icon kind="router" {...router} ink={INK.quiet} scale={Math.min(1, scale)} />
-      <Label x={router.x} y={7} ink={INK.quiet}>
-        {addressMapText.router()}
+      <Packets points={isSent ? toGateway : [from, { ...from, x: gateway.x }]} share={1} isLost={!isSent} />
+      <Icon kind="router" {...gateway} ink={INK.quiet} scale={Math.min(1, scale)} />
+      <Label x={gateway.x} y={7} ink={INK.quiet}>
+        {addressMapText.gateway()}
       </Label>
     </>
   );

@@ -27,10 +27,11 @@ export function readSender(world: World, { node, pod, device, hosts = [], ranges
 
 /** Finds the address of a host that the lab lists: another node, an outside server or an office device. */
 export function findAddress(world: World, { node }: AddressMapOptions, host: HostOptions): Address | undefined {
-  if (host.icon === "node") return addressIn(rootNamespaceOf(world, host.name));
-  // Only an outside server has its address in the lab's options.
+  // The options give the address of an outside server, or choose one of a node's several addresses.
   const givenAddress = toAddress(host.address);
-  return givenAddress ?? addressIn(listNamespaces(world, node).find(({ name }) => name === host.name));
+  if (givenAddress !== undefined) return givenAddress;
+  if (host.icon === "node") return addressIn(rootNamespaceOf(world, host.name));
+  return addressIn(listNamespaces(world, node).find(({ name }) => name === host.name));
 }
 
 /** Finds the Service that has an address as its cluster IP, or else as an external IP. */

@@ -49,7 +49,7 @@ const AFTER_BAR = { text: 13, badge: 41 };
 /** After a quick exit, this keeps the badge clear of the signal's line. */
 const BADGE_AFTER_SIGTERM = 16;
 /** A lab's box loses the scene before its chart gets lower than this. */
-const CHART_HEIGHT_MIN = 222;
+const CHART_HEIGHT_MIN = { oneLane: 174, more: 222 };
 const SCENE_HEIGHT = { min: 52, max: 136 };
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 
@@ -67,7 +67,7 @@ function Lanes(props: DrawingProps<LanesPicture, Options>): ReactNode {
   const { data, options, share, size } = props;
   const { axisSeconds, chartHeight = options.height } = options;
   const fillsBox = options.show === "handover" || options.show === "status";
-  const sceneHeight = Math.min(SCENE_HEIGHT.max, size.height - CHART_HEIGHT_MIN);
+  const sceneHeight = sceneHeightOf(data, size.height);
   const story = sceneHeight >= SCENE_HEIGHT.min ? data.story : undefined;
   const room = size.height - (story ? sceneHeight : 0);
   const slider = sliderOf(props, options.drag);
@@ -98,6 +98,10 @@ function Lanes(props: DrawingProps<LanesPicture, Options>): ReactNode {
       </Chart>
     </div>
   );
+}
+
+function sceneHeightOf({ lanes }: LanesPicture, height: number): number {
+  return Math.min(SCENE_HEIGHT.max, height - (lanes.length === 1 ? CHART_HEIGHT_MIN.oneLane : CHART_HEIGHT_MIN.more));
 }
 
 function styleOf({ goal }: LanesPicture): CSSProperties | undefined {
@@ -154,7 +158,7 @@ function Content({ data, options, verdict, isDraggable, hasGraceGrip }: ContentP
           <MarkLine key={index} {...mark} row={rowOf(mark.lane ?? lanes.length - 1)} />
         ))}
       {grace && <Grace {...grace} isMeasured={options.dragGrace !== undefined || kill !== undefined} />}
-      {kill && <KillLine {...kill} row={rowOf(1)} hasGrip={isDraggable && hasGraceGrip} />}
+      {kill && <KillLine {...kill} row={rowOf(lanes.length - 1)} hasGrip={isDraggable && hasGraceGrip} />}
       {lanes.map(({ bars }, lane) =>
         bars.map((bar, index) => (
           <GrowingBar key={index} bar={bar} isBlank={goal !== undefined && bar.isHollow === true} {...rowOf(lane)} />

@@ -16,8 +16,8 @@ import { Order } from "./pod-scene.tsx";
 const BAR_HEIGHT = 30;
 const BAND_Y = 24;
 /** Measured up from the lower edge. */
-const RAIL_LIFT = 40;
-const FLOOR_LIFT = 62;
+const RAIL_LIFT = 52;
+const FLOOR_LIFT = 98;
 /** The ledge lies at this share of the way from the band to the floor. */
 const LEDGE_SHARE = 0.5;
 const WIDE = { left: 70, right: 64, pod: 26, face: 14, columnMillis: 250, order: 1.15 };
@@ -46,6 +46,7 @@ export function ExitScene(props: HandleProps<ExitPicture>): ReactNode {
   const rail = {
     y: size.height - RAIL_LIFT,
     xOf: (value: number) => xOf(1000 * value),
+    origin: 0,
     text: hasOrders ? "SIGKILL" : "SIGTERM",
     stemTo: hasOrders ? BAND_Y : ledge,
   };

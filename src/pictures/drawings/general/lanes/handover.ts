@@ -15,7 +15,7 @@ import {
   SIGKILL_EXIT_CODE,
 } from "../../reading/pod-life.ts";
 import { countFrom, type SampledRun } from "../../reading/samples.ts";
-import type { Handover, HandoverLanes } from "./handover-model.ts";
+import { type Handover, type HandoverLanes, LANE } from "./handover-model.ts";
 import { joiningLanes } from "./joining.ts";
 import { leavingLanes } from "./leaving.ts";
 import type { LanesPicture, LanesResult } from "./model.ts";
@@ -71,13 +71,19 @@ export function handoverLanes(
 }
 
 /**
- * A chapter's figure sets no task, so it outlines no goal. One with orders is about those, and leaves out the faces
- * unless a request fails, because a smiling crowd would say that all is well.
+ * A chapter's figure sets no task, so it outlines no goal. One with orders is about those, and leaves out the requests
+ * and their lane unless one fails, because a smiling crowd would say that all is well.
  */
 function asFigure({ goal: _goal, ...picture }: LanesPicture): LanesPicture {
-  const { story } = picture;
+  const { story, lanes, handle } = picture;
   if (story?.orders === undefined || story.lost > 0) return picture;
-  return { ...picture, story: { ...story, customers: undefined } };
+  const { requests: _requests, ...rest } = picture;
+  return {
+    ...rest,
+    lanes: lanes.slice(LANE.pod),
+    ...(handle && { handle: { ...handle, lane: 0 } }),
+    story: { ...story, customers: undefined },
+  };
 }
 
 /** Ranks a Pod by how badly it fares: its lost requests first, and then what else has happened to it. */

@@ -21,7 +21,7 @@ const PILE = { pitch: 15, crossScale: 0.72 };
 /** The shares of the way to the Pods at which the Service stands, and at which a road from it bends. */
 const ROAD = { fork: 0.4, bend: 0.6, width: 15 };
 /** From the center of a shape to its label. */
-const LABEL = { besidePod: RADIUS.deleted + 6, belowClient: 31, halfLine: 9 };
+const LABEL = { besidePod: RADIUS.deleted + 6, belowClient: 31, besideFall: 8, halfLine: 9 };
 /** How long a lost request falls, and the signal takes to strike. */
 const FALL_MILLIS = 500;
 /** A Pod's outline glows after it has served a request. */
@@ -83,7 +83,7 @@ function Scene(props: PartProps): ReactNode {
         Service
       </Label>
       <Label
-        x={podAt(last).x - LABEL.besidePod}
+        x={podAt(last).x - LABEL.besidePod - LABEL.besideFall}
         y={ROWS.rule}
         anchor="end"
         font="bold"
@@ -181,14 +181,16 @@ function Requests({ service: { requests }, now, layout }: PartProps): ReactNode 
     if (now <= at - FLIGHT_MILLIS || (isOk && now >= at)) return null;
     const { x, y } = pointAlong(layout.routeTo(pod), progress(now, at - FLIGHT_MILLIS, at));
     if (now < at) return <Request key={index} x={x} y={y} radius={RADIUS.request} color={INK.act} />;
-    const fall = progress(now, at, at + FALL_MILLIS);
+    // It drops before it slides to its place, and so passes below the label of the road.
+    const landedAt = at + FALL_MILLIS / 2;
+    const [fall, slide] = [progress(now, at, landedAt), progress(now, landedAt, at + FALL_MILLIS)];
     const right = layout.podAt(pod).x + PILE.pitch;
     const pileX = right - lost.indexOf(request) * Math.min(PILE.pitch, (right - PILE.pitch) / lost.length);
     return (
       <Badge
         key={index}
         kind="cross"
-        x={mix(x, pileX, fall)}
+        x={mix(x, pileX, slide)}
         y={mix(y, ROWS.pile, fall ** 2)}
         scale={PILE.crossScale}
       />

@@ -4,7 +4,7 @@ import { exploreText } from "../../../text/explore.ts";
 import type { Point } from "../../../views/geometry.ts";
 import type { DrawingProps, FigureHandle } from "../../contract.ts";
 import { Svg } from "./canvas.tsx";
-import { wrap } from "../layout/fit.ts";
+import { widthOf, wrap } from "../layout/fit.ts";
 import { Badge } from "../shapes/shapes.tsx";
 import { INK, Label } from "../shapes/strokes.tsx";
 import { Grip, Knob, knobWidth } from "../controls/grip.tsx";
@@ -12,8 +12,10 @@ import { type Slider, sliderOf } from "../controls/slider.ts";
 import "./sheet.css";
 import "./handle.css";
 
-const KNOB = { scale: 1.2, height: 24, hintDrop: 28, hintRoom: 28 };
-const RAIL = { stopRadius: 5.5, reach: 22 };
+/** The knob stands above the rail, where it hides no stop. */
+const KNOB = { scale: 1.2, height: 24, lift: 27, hintGap: 10 };
+const RAIL = { stopRadius: 5.5, reach: 22, width: 6, labelDrop: 18, labelGap: 3 };
+const THRESHOLD = { drop: 31, hook: 4, labelDrop: 43, overhang: 12 };
 const VERDICT = { scale: 1.25, indent: 19, linePitch: 16, linesMax: 3 };
 const BADGES = { good: "check", bad: "cross", wait: "pause" } as const;
 
@@ -24,7 +26,9 @@ export type HandleProps<Content> = DrawingProps<Content, object> & { readonly ha
 interface Rail {
   readonly y: number;
   readonly xOf: (value: number) => number;
-  /** The text on the knob. Unless that is the value, the stops are numbered. */
+  /** The value at which the numbers begin, if that is before the first stop. */
+  readonly origin?: number;
+  /** The text on the knob. */
   readonly text: string;
   /** A line leads from the knob to this height, where the cause acts. It can be dragged too. */
   readonly stemTo: number;
@@ -54,11 +58,13 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
   const valueAt = (x: number): number =>
     stops.toSorted((one, other) => Math.abs(xOf(one.value) - x) - Math.abs(xOf(other.value) - x))[0]?.value ?? 0;
   const width = knobWidth(text);
-  const stem = `M0 0V${stemTo - y}`;
+  const stem = `M0 ${KNOB.lift - RAIL.stopRadius}V${stemTo - y + KNOB.lift}`;
   return (
     <>
       <g aria-hidden>
-        <path d={`M${xOf(slider.min)} ${y}H${xOf(slider.max)}`} stroke="var(--line)" strokeWidth={6} />
+        <Scale {...props} slider={slider} rail={rail} />
+        <path d={`M${xOf(slider.min)} ${y}H${xOf(slider.max)}`} stroke="var(--line)" strokeWidth={RAIL.width} />
+        <Threshold {...props} rail={rail} />
         {stops.map(({ value, tone = "wait" }) => (
           <g key={value} transform={`translate(${xOf(value)} ${y})`} cursor="pointer" onClick={() => slider.set(value)}>
             <circle r={RAIL.reach} fill="transparent" />
@@ -70,9 +76,8 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
             />
           </g>
         ))}
-        {text === slider.text ? null : <Scale {...props} slider={slider} rail={rail} />}
       </g>
-      <Grip slider={slider} axis="x" x={xOf(slider.value)} y={y} valueAt={valueAt}>
+      <Grip slider={slider} axis="x" x={xOf(slider.value)} y={y - KNOB.lift} valueAt={valueAt}>
         <path d={stem} stroke="transparent" strokeWidth={RAIL.reach} />
         <path d={stem} stroke={INK.act} strokeWidth={3} />
         <g transform={`scale(${KNOB.scale})`}>
@@ -89,7 +94,7 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
           )}
           <Knob x={-width / 2} y={0} axis="x" text={text} />
         </g>
-        <Label x={0} y={KNOB.hintDrop} font="bold" ink={INK.act}>
+        <Label x={(width * KNOB.scale) / 2 + KNOB.hintGap} y={0} anchor="start" font="bold" ink={INK.act}>
           {isTouched ? "" : exploreText.drag()}
         </Label>
       </Grip>
@@ -97,17 +102,56 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
   );
 }
 
-/** The stops' values, with their unit if there is room. They leave the place of the invitation free. */
-function Scale({ rail: { y, xOf }, slider, ...props }: RailProps & { readonly slider: Slider }): ReactNode {
-  const { name, stops, isTouched } = props.handle;
-  const hasUnits = xOf(slider.min + slider.step) - xOf(slider.min) > KNOB.hintRoom;
-  return stops
-    .filter(({ value }) => isTouched || Math.abs(xOf(value) - xOf(slider.value)) > KNOB.hintRoom)
-    .map(({ value }) => (
-      <Label key={value} x={xOf(value)} y={y + KNOB.hintDrop} ink={INK.quiet}>
-        {hasUnits ? sliderOf({ ...props, settings: { [name]: value } }, name)?.text : value}
+/** A value with its unit. */
+function textOf(props: HandleProps<unknown>, value: number): string {
+  const { name } = props.handle;
+  return sliderOf({ ...props, settings: { [name]: value } }, name)?.text ?? "";
+}
+
+/** The values along the rail, with their unit if there is room. */
+function Scale({ rail, slider: { min, max, step }, ...props }: RailProps & { readonly slider: Slider }): ReactNode {
+  const { y, xOf, origin = min } = rail;
+  const values = Array.from({ length: (max - origin) / step + 1 }, (_, index) => origin + index * step);
+  const hasUnits = xOf(min + step) - xOf(min) > widthOf(textOf(props, max)) + RAIL.labelGap;
+  return (
+    <>
+      <path d={`M${xOf(origin)} ${y}H${xOf(min)}`} stroke="var(--line)" strokeWidth={2} />
+      {values.map((value) => (
+        <g key={value} transform={`translate(${xOf(value)} ${y})`}>
+          <path d="M0-4V4" stroke={INK.quiet} />
+          <Label x={0} y={RAIL.labelDrop} ink={INK.quiet}>
+            {hasUnits ? textOf(props, value) : value}
+          </Label>
+        </g>
+      ))}
+    </>
+  );
+}
+
+/** If all stops from some value on end well, a bracket says so, for readers who leave the handle alone. */
+function Threshold({ rail: { y, xOf }, ...props }: RailProps): ReactNode {
+  const { stops } = props.handle;
+  const good = stops.slice(stops.findLastIndex(({ tone }) => tone !== "good") + 1);
+  const [first, last] = [good[0], good.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const [left, right] = [xOf(first.value), xOf(last.value)];
+  const text = exploreText.threshold({ value: textOf(props, first.value), result: first.text });
+  const x = Math.min((left + right) / 2, props.size.width - widthOf(text, "bold", "large") / 2);
+  const { drop, hook, labelDrop, overhang } = THRESHOLD;
+  return (
+    <>
+      <path d={`M${left} ${y}H${right}`} stroke={INK.good} strokeWidth={RAIL.width} />
+      <path
+        d={`M${left - overhang} ${y + drop - hook}v${hook}H${right + overhang}v${-hook}`}
+        fill="none"
+        stroke={INK.good}
+        strokeWidth={1.5}
+      />
+      <Label x={x} y={y + labelDrop} font="bold" ink={INK.good}>
+        {text}
       </Label>
-    ));
+    </>
+  );
 }
 
 interface VerdictProps extends Point {
