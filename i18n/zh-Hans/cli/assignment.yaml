@@ -16,8 +16,8 @@ read:
   text: 阅读：{chapter}
 openSite:
   source: nsvxo6
-  linted: wv11n6
-  text: '[**在浏览器中打开作业**](<{url}>)，即可阅读、练习和交作业。'
+  linted: 0jzhvg
+  text: '**[在浏览器中打开作业](<{url}>)**，即可阅读、练习和交作业。'
 chapterNote:
   source: r2sqx8
   linted: pfve8c
