@@ -5067,9 +5067,9 @@ shapes/pods/simplified.1:
   linted: bbr1v0
   text: 真实的网关会从数据库读取内容，这里用 ConfigMap `<<api>>` 代表那个数据库。
 shapes/probes/description:
-  source: 3rlrvg
-  linted: iwu801
-  text: Deployment `<<web>>` 运行在命名空间 `<<ns>>` 中。它的服务进程还会用到数据库 `<<api>>`，这个数据库由另一个团队在集群外运行，不过没有它，用户也能正常使用。
+  source: juaot8
+  linted: djg3d4
+  text: Deployment `<<web>>` 运行在命名空间 `<<ns>>` 中，在 <<webPort>> 端口接收请求。它的服务进程还会用到数据库 `<<api>>`，这个数据库由另一个团队在集群外运行，不过没有它，用户也能正常使用。
 shapes/probes/task:
   source: p31xzz
   linted: 4t9kvo
@@ -6185,9 +6185,9 @@ subject-causes/241-startup-budget/exposedBy:
   linted: 5ihgrr
   text: 清理脚本删除了两个 Pod，ReplicaSet 重建了它们。
 subject-causes/241-startup-budget/explanation:
-  source: cgym0v
-  linted: cuv8q7
-  text: 服务进程加载完全部记录才会打开端口，这需要 <<startSeconds>> 秒。启动探针只允许探测 <<startup.attempts>> 次，间隔 <<startup.period>> 秒，所以每个容器还在加载就被 kubelet 杀死，下一个又从头开始。启动时限只要长于启动耗时就能修复，设为两倍则能给更慢的启动留出余量。
+  source: klqzac
+  linted: kl2b83
+  text: 服务进程加载完全部记录才会打开端口，这需要 <<startSeconds>> 秒。启动探针只允许探测 <<startup.attempts>> 次，间隔 <<startup.period>> 秒，所以每个容器还在加载就被 kubelet 杀死，下一个又从头开始。启动时限只要长于启动耗时就能修复，设为耗时的两倍或更长，则能给更慢的启动留出余量。
 subject-causes/241-startup-budget/rule:
   source: 7m535f
   linted: 9qkq5v

@@ -48,8 +48,8 @@ hand-it-out:
 
     学员在网站上作答，点击“**保存答卷文件**”，再把这一个文件上传到自己的仓库。在终端中，无需安装就能运行 `node workbook.mjs play`。CI 任务的摘要会显示每个部分中哪些已完成、哪些还没完成。没有未完成的练习时，它就显示为绿色，并列出哪些答案还要用你的标准答案来批改。
 grade-the-class:
-  source: rminu3
-  linted: fsu16h
+  source: 4aqcbx
+  linted: 4c3n28
   text: |-
     ## 为全班评分
 
@@ -59,7 +59,7 @@ grade-the-class:
 
     `overview.html` 会显示谁卡在哪个检查项上，以及哪里错的人最多。一个实验尝试三次仍未通过就算卡住；在终端中作答的，只要答案未通过就算。尝试次数和提示的使用情况由学员自行报告。`gradebook.csv` 中有得分和备注，加上 `--subtotals` 还会有各系列的小计。`--reporter feedback=DIR` 会为每位学员写一份反馈。[Canvas 和 Moodle](canvas-and-moodle.md) 另有一页介绍。
 
-    `--locked` 用来指定你的作业、它的下发目录或锁文件。为全班评分只使用这些规则和你的评分器，绝不使用学员手里的副本。如果某个路径下可能有多位学员，命令会中止，并要求提供 `--class`、`--learner` 或学员名单。各个分班要分别评分。
+    `--locked` 用来指定你的作业、它的下发目录或锁文件。为全班评分只使用这些规则和你的评分器，绝不使用学员手里的副本。如果某个路径下可能有多位学员，命令会中止，并要求提供 `--class`、`--learner` 或学员名单。没有作业时，并排放置的各份答案会各得一个结果。各个分班要分别评分。
 
     `--shard I/N` 从第 I 位学员开始，每 N 位中取一位评分，全班最多 5,000 位学员。所有分片的列都相同。kube-workbook 也是一个 GitHub Action，输入参数见它的 `action.yml`。
 add-a-roster:
