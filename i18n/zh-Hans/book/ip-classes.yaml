@@ -36,9 +36,8 @@ meta.description:
   linted: wfrl3i
   text: '**没有应答**。数据包根本到不了路由器，发往 `10.245.0.80` 的却能到。'
 classes-are-history:
-  source: 45fipx
-  stale: w1vci1
-  linted: thn1wc
+  source: w1vci1
+  linted: ywc08b
   text: |-
     ## A 到 E 五类地址
 
@@ -46,69 +45,63 @@ classes-are-history:
 
     那么网络位到底有多少位？过去，看地址本身就知道，因为前导位决定了它的**类别**（class）（000-94、000-95、000-96、000-97、000-98、000-99、000-100、000-101）：
 
-    | 类别 | 前导位 | 第一段数字 | 网络位数 |
-    | --- | --- | --- | --- |
-    | A | `0` | 0–127 | 8 |
-    | B | `10` | 128–191 | 16 |
-    | C | `110` | 192–223 | 24 |
-    | D | `1110` | 224–239 | 无：表示一组主机 |
-    | E | `1111` | 240–255 | 无：保留 |
+    | 类别 | 前导位 | 第一段数字 | 网络位数 | 主机数 |
+    | --- | --- | --- | --- | --- |
+    | A | `0` | 0–127 | 8 | 16,777,214 |
+    | B | `10` | 128–191 | 16 | 65,534 |
+    | C | `110` | 192–223 | 24 | 254 |
+    | D | `1110` | 224–239 | 无 | 组播 |
+    | E | `1111` | 240–255 | 无 | 保留 |
 
     数据库的两个地址都是 A 类，所以类别解释不了这一个数字之差。路由器早已不看类别了，虽然老工具 `ifconfig` 在没有别的依据时仍会按类别推断。
 
     [[1]]
 networks-masks-and-cidr:
-  source: x7eafa
-  stale: pqgobx
-  linted: uceswo
+  source: pqgobx
+  linted: zji0jq
   text: |-
     ## CIDR：前缀与子网掩码
 
-    类别之所以被弃用，是因为三种大小实在太少。办公室有 300 台主机，C 类就装不下了，再大一档却是 65,536 个地址。
+    类别之所以被弃用，是因为三种大小实在太少。办公室有 300 台主机，C 类就装不下了，再大一档却能容纳 65,534 台。
 
     所以 **CIDR**（无类别域间路由）把大小直接写在斜杠后面。`10.244.0.0/24` 的前 24 位固定，称为**前缀**（prefix），其余各位可变（003-185、003-186、003-187、003-188）。前缀每多一位，网段就小一半。
 
-    主机自己所在的网段叫**子网**（subnet）。主机会在自己的**链路**（link）上，也就是本地网络里找这些地址，发往其他地址的包则交给路由器。我们的 Pod `web` 是 `10.244.0.2/24`，数据库在路由器的另一侧。
+    主机自己所在的网段叫**子网**（subnet）。主机会在自己的**链路**（link）上，也就是本地网络里找这些地址，发往其他地址的包则交给路由器，即它的**网关**（gateway）。我们的 Pod `web` 是 `10.244.0.2/24`。
 
     [[1]]
 
-    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。
+    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。把 Pod 的前缀改成 /26 也没用，因为它的网关是节点，而节点会犯同样的错误。
 
     子网的第一个和最后一个地址不能分给主机。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
 
     [[2]]
 networks-masks-and-cidr/explorable1.title:
-  source: h0glz6
-  stale: c99426
-  linted: p3pk2x
-  text: 前缀决定 web 找不找路由器
+  source: c99426
+  linted: tmbo8g
+  text: 前缀决定 web 找不找网关
 networks-masks-and-cidr/explorable1.alt:
-  source: rheg43
-  stale: jjomh9
-  linted: cvemhq
-  text: 前缀为 24 位或 25 位时，数据库的地址在 web 的子网里，web 就在自己的链路上找它，却得不到应答。从 26 位起，两者的前缀不同了，数据包经过路由器，数据库就有了响应。
+  source: jjomh9
+  linted: u4xsc8
+  text: 前缀为 24 位或 25 位时，数据库的地址在 web 的子网里，web 就在自己的链路上找它，却得不到应答。从 26 位起，两者的前缀不同了，web 就把数据包发给网关。
 networks-masks-and-cidr/explorable1.controls.prefix.label:
   source: 9yq88t
   linted: b8xcaw
   text: 前缀长度
 networks-masks-and-cidr/explorable1.results.0.text:
-  source: bg20kn
-  stale: p8tsu6
-  linted: roc9q2
-  text: 当成了邻居：没有应答
+  source: p8tsu6
+  linted: rwycr6
+  text: 当成了邻居
 networks-masks-and-cidr/explorable1.results.1.text:
-  source: u93wam
-  stale: 0vpvku
-  linted: 088z62
-  text: 经路由器收到响应
+  source: 0vpvku
+  linted: pa1joh
+  text: 发给了网关
 routes-where-a-packet-goes-next:
-  source: wtlbxg
-  stale: 6tvtxa
-  linted: mu2i0v
+  source: 6tvtxa
+  linted: ny1lb8
   text: |-
     ## 路由与最长前缀匹配
 
-    网段那么多，`web` 为什么偏偏在这个子网里？每台主机都有一张表，表里每条**路由**（route）都规定了某个网段的包往哪里发。它所在节点的路由如下：
+    每台主机都有一张表，表里每条**路由**（route）都规定了某个网段的包往哪里发。节点的路由如下：
 
     [[1]]
 
@@ -134,23 +127,20 @@ routes-where-a-packet-goes-next/explorable1.alt:
   linted: 4ehd03
   text: 10.245.0.80 只有默认路由覆盖，它有应答。10.244.0.80 还被通往本节点 Pod 的路由覆盖，这条路由优先，所以 ping 出不了节点。
 routes-where-a-packet-goes-next/explorable1.pictures.0.steps.0.label:
-  source: 0b9z57
-  stale: uoazd0
-  linted: m10jnz
-  text: ping 10.245.0.80
+  source: uoazd0
+  linted: psftt8
+  text: 位于 10.245.0.80
 routes-where-a-packet-goes-next/explorable1.pictures.0.steps.1.label:
-  source: qw4j4o
-  stale: iumm50
-  linted: x2vr4u
-  text: ping 10.244.0.80
+  source: iumm50
+  linted: 0wdxis
+  text: 位于 10.244.0.80
 routes-where-a-packet-goes-next/explorable1.results.0.text:
   source: sedkwa
   linted: ve5v5q
   text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
-  source: 0icd78
-  stale: bx8t35
-  linted: l5u0rd
+  source: bx8t35
+  linted: sxt9vf
   text: |-
     ## 消除重叠
 
@@ -158,19 +148,22 @@ plan-a-clusters-addresses:
 
     [[1]]
 
-    节点通了，可是 Pod 还有它自己的路由。它仍然把数据库当成邻居，根本不会请节点转发这个包。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方换地址**。
-
-    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。数据库得换一个新地址，或者在新地址上加一个代理。可是该用哪个地址呢？
+    节点通了，可是 Pod 还有它自己的路由：
 
     [[2]]
+
+    从第二行看，数据库是邻居，所以 Pod 根本不会请节点转发这个包。防火墙什么也没看到，就是这个原因。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方换地址**。
+
+    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。不如给数据库或它的代理分配一个集群网段之外的地址。我们的数据库换到了 `10.245.0.80`：
+
+    [[3]]
 special-addresses:
-  source: iviibw
-  stale: becfq7
-  linted: 5mioan
+  source: becfq7
+  linted: dmpw0p
   text: |-
     ## 特殊地址：回环地址与 0.0.0.0
 
-    地址光是没人用还不够，因为有些地址过不了路由器。
+    数据库恢复了。是不是随便哪个没人用的地址都行？不是，因为有些地址过不了路由器。
 
     [[1]]
 
@@ -184,10 +177,9 @@ special-addresses/explorable1.caption:
   linted: ez1z2o
   text: '`worker-1` 向三种地址发 ping。主机下方的线标出了每个 ping 能走多远。'
 special-addresses/explorable1.alt:
-  source: fo6tdm
-  stale: ujomuo
-  linted: qbtflk
-  text: 发往 127.0.0.1 的 ping 不会离开本机。发往链路本地地址的能到达邻居，发往私有地址的则能通过路由器。
+  source: ujomuo
+  linted: 3s5y8m
+  text: 发往 127.0.0.1 的 ping 不会离开本机。发往链路本地地址的能到达邻居，发往普通地址的则能通过路由器。
 special-addresses/explorable1.pictures.0.steps.0.label:
   source: hefavk
   linted: 1slvfk
@@ -197,23 +189,20 @@ special-addresses/explorable1.pictures.0.steps.1.label:
   linted: o3iuhn
   text: 链路本地 169.254.x
 special-addresses/explorable1.pictures.0.steps.2.label:
-  source: n8wd9r
-  stale: dn0aqu
-  linted: ypzhuz
-  text: 私有 10.x
+  source: dn0aqu
+  linted: azntw2
+  text: 普通 10.245.x
 special-addresses/explorable1.results.0.text:
-  source: 6i4bzy
-  stale: 9ufja8
-  linted: jtv7h3
-  text: '**只有私有地址能通过路由器**。回环地址出不了本机，链路本地地址出不了所在链路。'
+  source: 9ufja8
+  linted: xg0ju9
+  text: '**回环地址出不了本机，链路本地地址出不了所在链路**。普通地址不论私有还是公网，都能通过路由器。'
 link-local:
-  source: of946o
-  stale: xlh61o
-  linted: vof8le
+  source: xlh61o
+  linted: 6oqp86
   text: |-
     ## 链路本地地址、广播与组播
 
-    `169.254.0.0/16` 也不能给数据库用，因为路由器不转发这个网段的包。[没有 DHCP 服务器](./addressing.mdx#dhcp-addresses-from-a-server)分配地址时，主机会从中自选一个**链路本地**（link-local）地址（000-108）。
+    `169.254.0.0/16` 也不行，因为路由器不转发这个网段的包。[没有 DHCP 服务器](./addressing.mdx#dhcp-addresses-from-a-server)分配地址时，主机会从中自选一个**链路本地**（link-local）地址（000-108）。
 
     还有些地址也不能用，因为它们同时代表多台主机。**广播**（broadcast）发给所有主机；**组播**（multicast）使用 D 类地址，只发给加入了某个组的主机：
 
@@ -236,23 +225,18 @@ private-addresses:
 
     [[1]]
 read-the-error:
-  source: yjgy18
-  stale: prf4bv
-  linted: 5556c7
+  source: prf4bv
+  linted: chiorz
   text: |-
     ## No route to host，还是 connection refused？
 
-    数据库换到了 `10.96.4.7`，这是一个私有地址，不在任何 Pod CIDR 里：
+    连接失败都是因为地址重叠吗？故意用错误的端口访问数据库：
 
     [[1]]
 
-    又报错了，但这次算是有进展。之前的 `No route to host` 说明很可能连机器都没找到。`Connection refused` 通常表示包已经送到，却没有进程接受，这时该查的是目的端，而不是路由。超时则说明数据包半路丢了，往往是被防火墙或 [NetworkPolicy](./isolation.mdx) 丢弃的。
+    地址重叠时的 `No route to host` 说明很可能连机器都没找到。`Connection refused` 通常表示包已经送到，却没有进程接受，这时该查的是目的端，而不是路由。超时则说明数据包半路丢了，往往是被防火墙或 [NetworkPolicy](./isolation.mdx) 丢弃的。
 
     [[2]]
-
-    原来是端口写错了。改对之后，数据库就恢复了：
-
-    [[3]]
 read-the-error/explorable1.title:
   source: deafvv
   linted: 9kd6gu
@@ -282,19 +266,18 @@ read-the-error/explorable1.results.0.text:
   linted: r9i4r9
   text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
 nodes-pods-and-services:
-  source: i0wj1r
-  stale: 4xd840
-  linted: a0n3y9
+  source: 4xd840
+  linted: 0dt0yi
   text: |-
     ## 集群 CIDR、Pod CIDR 与 Service CIDR
 
-    再次给数据库换地址之前，先弄清集群的全部三个网段。节点网络由云平台或数据中心提供。
+    要排除重叠，得先弄清集群的全部三个网段。节点网络由云平台或数据中心提供，Service 使用 **Service CIDR**（Service 网段）。
 
     Pod 使用**集群 CIDR**（cluster CIDR）。每个节点的 Pod CIDR 都是其中的一段，节点再从这一段里给自己的 Pod 分配地址（003-51）。这样，一条路由就能覆盖一个节点上的全部 Pod。
 
     [[1]]
 
-    由此得出规则：**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。`10.245.0.80` 在这三个网段之外，所以改一个数字就够了。数据库换到这个地址，从此不用再搬：
+    由此得出规则：**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。我们的数据库现在就在这三个网段之外：
 
     [[2]]
 nodes-pods-and-services/explorable1.title:
@@ -314,17 +297,16 @@ nodes-pods-and-services/explorable1.results.0.text:
   linted: wmljl5
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
 where-does-a-block-end:
-  source: tex4hc
-  stale: 7rjtf7
-  linted: 3kqmcc
+  source: 7rjtf7
+  linted: dax64x
   text: |-
     ## Service CIDR 重叠时
 
-    几个月都平安无事。直到一天早上，`web` 仍然连得上，所有的表却都空了。同事刚为测试数据库创建了一个 Service，看看它的地址：
+    办公网的计费数据库地址是 `10.96.4.7`，落在 Service CIDR 里。它几个月都平安无事，直到一天早上，所有的表都空了。同事刚创建了一个测试数据库，看看它的 Service 的地址：
 
     [[1]]
 
-    Service 的地址来自 **Service CIDR**（Service 网段），而我们数据库的地址也在其中。默认没有哪条路由对应这个网段，所以重叠一直没有暴露，直到 API 服务器恰好选中这个地址。
+    Service CIDR 通常没有自己的路由，所以数据包一直经默认路由到达数据库，直到 API 服务器恰好选中这个地址。
 
     [[2]]
 
@@ -332,20 +314,17 @@ where-does-a-block-end:
 
     [[3]]
 where-does-a-block-end/explorable1.title:
-  source: q0v9cr
-  stale: x3hz2v
-  linted: v6lxr7
+  source: x3hz2v
+  linted: d0jj3w
   text: 新 Service 占用了数据库的地址
 where-does-a-block-end/explorable1.caption:
-  source: u78gmd
-  stale: cuknpw
-  linted: fasv9m
-  text: 数据库的地址在 Service CIDR 里，而这个网段没有对应的路由。
+  source: cuknpw
+  linted: klezxe
+  text: 数据库 `billing` 的地址在 Service CIDR 里，而这个网段没有自己的路由。
 where-does-a-block-end/explorable1.alt:
-  source: hegn3m
-  stale: rrwkv9
-  linted: s120dn
-  text: 起初，web 能访问 10.96.4.7 上的数据库。Service test-db 分到同一个地址后，连接就止步于这个 Service。
+  source: rrwkv9
+  linted: wp6wmv
+  text: 起初，web 能访问 10.96.4.7 上的数据库 billing。Service test-db 分到同一个地址后，连接就止步于这个 Service。
 where-does-a-block-end/explorable1.pictures.0.steps.0.label:
   source: fshxs2
   linted: w913rb

@@ -3,9 +3,8 @@ meta.description:
   linted: es0geh
   text: 介绍删除 Pod 时发生了什么、宽限期如何计算，以及怎样做到停止时不丢请求、不丢数据。
 (top):
-  source: e6po9n
-  stale: weppq1
-  linted: 63eok9
+  source: weppq1
+  linted: 87mlqr
   text: |-
     有些错误只在发布时出现：零星几个请求失败，随后一切又恢复正常。新旧两个版本都是健康的，日志里也查不到任何异常。
 
@@ -45,9 +44,8 @@ meta.description:
   linted: w32fv4
   text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
-  source: l2ip85
-  stale: z689zc
-  linted: b6oltg
+  source: z689zc
+  linted: cr8v64
   text: |-
     ## 删除 Pod 会引发竞态
 
@@ -55,11 +53,17 @@ one-deletion-starts-two-independent-sequences:
 
     一方的路径很短：Pod 所在节点上的 kubelet 向应用发送名为 **SIGTERM** 的信号，请它退出（002-29），很多应用一收到就照办了。
 
-    另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。
+    另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。下图中，它滞后了将近 3 秒，每张脸代表一个请求。
+
+    [[1]]
 one-deletion-starts-two-independent-sequences/explorable1.title:
-  stale: l1vggc
+  source: l1vggc
+  linted: q39afs
+  text: SIGTERM 不等 kube-proxy，请求就会失败
 one-deletion-starts-two-independent-sequences/explorable1.alt:
-  stale: yvx9cy
+  source: yvx9cy
+  linted: xs18ko
+  text: Pod 删除后的将近三秒里，kube-proxy 仍会向它发送请求。SIGTERM 之后到达的请求都会失败。如果 preStop 休眠把信号推迟三秒或更久，就没有请求失败了。
 one-deletion-starts-two-independent-sequences/explorable1.controls.pause.label:
   source: ipfaiq
   linted: 1lvun7
@@ -77,17 +81,14 @@ one-deletion-starts-two-independent-sequences/explorable1.results.1.text:
   linted: f7mht3
   text: 没有请求失败
 prestop-hook:
-  source: monlfr
-  stale: 8qczn4
-  linted: nm2ukq
+  source: 8qczn4
+  linted: 3yrorg
   text: |-
     ## 用 preStop 钩子推迟 SIGTERM
 
-    你没法让 kube-proxy 瞬间更新，却可以让 Pod 等一等它。**preStop 钩子**（hook）是 kubelet 在发送信号之前执行的操作（002-26），而这时最有用的操作就是什么也不做。钩子休眠期间，应用并不知道自己即将退出，照常处理请求。下图中，每张脸代表一个请求。
+    你没法让 kube-proxy 瞬间更新，却可以让 Pod 等一等它。**preStop 钩子**（hook）是 kubelet 在发送信号之前执行的操作（002-26），而这时最有用的操作就是什么也不做。钩子休眠期间，应用并不知道自己即将退出，照常处理请求。
 
-    [[1]]
-
-    休眠要足够长，让最慢的代理也来得及更新，而最慢的可能是外部负载均衡器。`sleep` 由 kubelet 自己执行。钩子也可以发送 HTTP 请求，或者用 `exec` 运行镜像里的程序。
+    在上面的竞态中，休眠 3 秒就够了。你自己的休眠要足够长，让最慢的代理也来得及更新，而最慢的可能是外部负载均衡器。`sleep` 由 kubelet 自己执行。钩子也可以发送 HTTP 请求，或者用 `exec` 运行镜像里的程序。
 count-the-lost-requests:
   source: 4zcf1m
   linted: 3yzu6j
@@ -102,9 +103,8 @@ count-the-lost-requests:
 
     [[2]]
 terminating:
-  source: m6sldo
-  stale: kiwk68
-  linted: 5iwm4g
+  source: kiwk68
+  linted: kj2sst
   text: |-
     ## Terminating：已删除，但仍在运行
 
@@ -112,9 +112,8 @@ terminating:
 
     [[1]]
 the-grace-period:
-  source: b3sgo7
-  stale: 1bfvlv
-  linted: bjqdd7
+  source: 1bfvlv
+  linted: 00zd7o
   text: |-
     ## 宽限期、SIGKILL 与退出码 137
 
@@ -122,7 +121,7 @@ the-grace-period:
 
     但也不能让一个卡死的进程永远拖住发布，所以每个 Pod 都有期限，叫作**宽限期**（grace period），默认是 30 秒（002-30）。期限一到，kubelet 就发送任何进程都无法捕获或忽略的 **SIGKILL**（002-33）。这时的退出码是 137，即 128 加上该信号的编号 9。
 
-    宽限期从删除时算起，而不是从 SIGTERM 算起，所以钩子每休眠一秒，收尾的时间就少一秒。这里的应用在收尾时要保存六个订单。
+    宽限期从删除时算起，而不是从 SIGTERM 算起，所以钩子每休眠一秒，收尾的时间就少一秒。假设一家网店需要 6 秒来保存内存中的六个订单，算上我们的休眠，宽限期就得有 3 + 6 = 9 秒。
 
     [[1]]
 
@@ -175,13 +174,12 @@ events:
 
     [[2]]
 when-the-signal-does-not-arrive:
-  source: x33lu6
-  stale: v2osk7
-  linted: cy6kep
+  source: v2osk7
+  linted: d6r14f
   text: |-
     ## 只有 PID 1 会收到 SIGTERM
 
-    有时每次删除都要等满宽限期，日志里却没有任何收尾的迹象。也许收尾根本就没开始。SIGTERM 只发给容器的第一个进程，即 **PID 1**，而它不一定是你的应用：
+    有时每次删除都要等满宽限期，因为收尾根本就没开始。SIGTERM 只发给容器的第一个进程，即 **PID 1**，而它不一定是你的应用：
 
     [[1]]
 
@@ -189,7 +187,7 @@ when-the-signal-does-not-arrive:
 
     [[2]]
 
-    所以，应用既要有信号处理函数，又必须是 PID 1。可以直接把它作为容器的 `command`，也可以在脚本末尾写 `exec my-server`，让应用取代 shell。
+    所以，应用既要有信号处理函数，又必须是 PID 1。可以直接把它作为容器的 `command`，也可以在脚本末尾写 `exec my-server`，让应用取代 shell。如果应用等的是别的信号，可以在镜像中用 `STOPSIGNAL` 指定；从 1.38 起，也可以用容器的 `lifecycle.stopSignal` 指定，这时还要设置 `spec.os.name`。
 
     [[3]]
 when-the-signal-does-not-arrive/explorable1.title:
@@ -197,10 +195,9 @@ when-the-signal-does-not-arrive/explorable1.title:
   linted: trizrg
   text: 信号被 shell 挡住了
 when-the-signal-does-not-arrive/explorable1.caption:
-  source: fmqrth
-  stale: 83llot
-  linted: r30x60
-  text: 宽限期足够长。可是，收到 SIGTERM 的是哪个进程？
+  source: 83llot
+  linted: h94ruz
+  text: 网店现在有 12 秒，而它只需要 9 秒。可是，收到 SIGTERM 的是哪个进程？
 when-the-signal-does-not-arrive/explorable1.alt:
   source: lixkoq
   linted: c8gzwo
@@ -261,13 +258,12 @@ rolling-out-without-losing-requests/explorable1.results.2.text:
   linted: ub9krv
   text: '**一次换一个**。新 Pod 就绪了，旧 Pod 才退出。调大任何一个参数，都能加快更新。'
 kept-connections:
-  source: 7nyu6a
-  stale: fm7l8r
-  linted: 75v1m5
+  source: fm7l8r
+  linted: u2h2io
   text: |-
     ## 生产环境：长连接
 
-    前面的客户端很配合，每个请求都新建连接。大多数 HTTP 客户端却会复用连接，这叫作**长连接**（keep-alive）。kube-proxy 的规则只为新连接选择 Pod，所以无论钩子休眠多久，已有的连接都仍然通向旧 Pod。
+    前面的客户端每个请求都新建连接。大多数 HTTP 客户端却会复用连接，这叫作**长连接**（keep-alive）。kube-proxy 的规则只为新连接选择 Pod，所以无论钩子休眠多久，已有的连接都仍然通向旧 Pod。
 
     [[1]]
 
@@ -281,10 +277,9 @@ kept-connections/explorable1.title:
   linted: gixtkl
   text: 休眠再久，连接也还在
 kept-connections/explorable1.caption:
-  source: ys9fua
-  stale: 0kmipg
-  linted: vzm013
-  text: 休眠时间已经远超 kube-proxy 的滞后时间，但这些客户端一直不断开连接。
+  source: 0kmipg
+  linted: 4btpvs
+  text: 休眠 5 秒已经超过了 kube-proxy 的滞后时间，但这些客户端一直不断开连接。
 kept-connections/explorable1.alt:
   source: tl4pga
   linted: byzw17
@@ -325,13 +320,12 @@ recipe:
 
     [你自己的服务](./capstone.mdx)一章把这份配置放进一整套清单，还会测试你的清单丢不丢请求。你也可以[把这些设置放在一起试试](/explore/lost-requests/)。
 sidecars-stop-last:
-  source: pm5wpl
-  stale: bt0ljm
-  linted: q8qyxq
+  source: bt0ljm
+  linted: 4cxqv6
   text: |-
     ## 边车容器最后停止
 
-    你的 Pod 里有辅助容器吗？普通容器是并行停止的，所以它可能比应用先退出。这时应把它声明为[边车容器](./pods.mdx#before-and-beside-the-application)，也就是设置了 `restartPolicy: Always` 的 Init 容器。边车容器等普通容器退出后才停止，最先启动的最后停止，所花的时间也算在同一个宽限期内。
+    普通容器是并行停止的，所以辅助容器可能比应用先退出。这时应把它声明为[边车容器](./pods.mdx#before-and-beside-the-application)，也就是设置了 `restartPolicy: Always` 的 Init 容器。边车容器等普通容器退出后才停止，最先启动的最后停止，所花的时间也算在同一个宽限期内。
 what-survives:
   source: 5mrit8
   linted: s6z56u

@@ -107,7 +107,9 @@ router:
   linted: pjzrsq
   text: 路由器
 gateway:
-  stale: ve3jc0
+  source: ve3jc0
+  linted: yjy800
+  text: 网关
 shared:
   source: ac0kbh
   linted: 2u4bx4

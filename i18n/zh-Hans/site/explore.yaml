@@ -43,7 +43,9 @@ drag:
   linted: vjwkkk
   text: 拖动
 threshold:
-  stale: v94jkg
+  source: v94jkg
+  linted: uof5tz
+  text: '{value} 及以上：{result}'
 was:
   source: z99h84
   linted: vlw3b2
