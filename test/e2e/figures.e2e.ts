@@ -137,7 +137,7 @@ test("a handle's outcome follows the mouse and the keyboard @ci", async ({ page 
     const { x, width } = (await figure.getByText(label, { exact: true }).boundingBox())!;
     return x + width / 2;
   };
-  const knob = handle.locator(".drawing-knob");
+  const knob = handle.getByText("SIGTERM");
   await knob.hover();
   const { y } = (await knob.boundingBox())!;
   await page.mouse.down();
