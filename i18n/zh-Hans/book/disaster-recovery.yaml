@@ -292,8 +292,8 @@ failover/explorable1.results.1.text:
   linted: eacs89
   text: '**只有一个主库**。在你把城市 A 的数据库改成从库之前，那边一直保持关闭。'
 restore-a-backup:
-  source: rb9oes
-  linted: sg8fn6
+  source: xxrpnd
+  linted: z8nvb0
   text: |-
     ## 出错的脚本：备份
 
@@ -301,7 +301,7 @@ restore-a-backup:
 
     [[1]]
 
-    恢复不是撤销按钮，它会让一切都退回去，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
+    恢复不是撤销按钮，它会让一切都退回去，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](disaster-recovery.mdx#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
 restore-a-backup/explorable1.title:
   source: rp275l
   linted: qse41b
