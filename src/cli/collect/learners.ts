@@ -101,11 +101,10 @@ export function cohortOf(options: CohortOptions, terminal: Terminal): Cohort {
     contentsAt(one, options, terminal, DIRECTORIES_MAX * (members.length + 1)),
   );
   const learner = oneLearner(others.length > 0 ? diskDirectory(workingDirectory) : root, contents, options, terminal);
-  if (!isDeclared && isListOfAnswers(learner, root, options))
-    return { isClass: false, learners: [{ ...learner, isList: true }] };
-  if (!isDeclared && !isFromLms) refuseRivals(learner, members, options, terminal);
-  const isUnconfirmed = !isDeclared && !isOneUploader(members);
-  return { isClass: false, learners: [{ ...learner, isUnconfirmed }] };
+  if (isDeclared) return { isClass: false, learners: [learner] };
+  if (isListOfAnswers(learner, root, options)) return { isClass: false, learners: [{ ...learner, isList: true }] };
+  if (!isFromLms) refuseRivals(learner, members, options, terminal);
+  return { isClass: false, learners: [{ ...learner, isUnconfirmed: !isOneUploader(members) }] };
 }
 
 /** Whether the root has only submissions, side by side, of which some answer the same exercise, and no report would add them up. */
