@@ -130,8 +130,8 @@ stretched-cluster:
 
     Kubernetes 没有表示数据中心的对象，只能看到节点的可用区标签（000-19）。不过，一个**跨站点集群**（stretched cluster）可以在三个中心都有节点。任何一个中心起火，它都无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个中心](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能[构成多数派](./etcd.mdx#members-and-sites)。只有同城的一个中心宕机（000-24），或者异地成员当上了领导者，写入才要跑这一趟远路。
 fail-over-to-another-city:
-  source: osmv8v
-  linted: 4gu1pg
+  source: yd2vft
+  linted: rk0kfo
   text: |-
     ## 洪水：第二个集群
 
@@ -139,7 +139,7 @@ fail-over-to-another-city:
 
     [[1]]
 
-    一个集群只有一个多数派，所以无论怎样布局，总有一座城市是丢不起的。异地得有第二个独立的集群，并且有两样东西要自己存一份。
+    两个城市中总有一个拥有至少一半的成员，所以单个集群经不起失去这个城市。异地得有第二个独立的集群，并且有两样东西要自己存一份。
 
     **对象**。把同样的清单提交到两个集群，并暂停备用集群的定时任务，否则任务会执行两遍。用 `kubectl get -o yaml` 导出只是下策：导出的文件里有未加密的 Secret，还有到了别的集群可能无效的值，比如 Service 的 `clusterIP`。
 
@@ -378,8 +378,8 @@ rpo-and-rto:
 
     假设从库落后一分钟，故障转移的每一步用两分钟，客户端把旧的 DNS 响应缓存五分钟。那么一场洪水的代价就是丢失一分钟的订单，服务中断十一分钟。想做得更好，就要减小复制延迟，把这些步骤自动化，并调低 TTL。但表中哪一行都代替不了另一行，所以三个中心、两个集群和一份备份，一样都不能少。
 back-up:
-  source: lkrssx
-  linted: ty0npl
+  source: fl9gn6
+  linted: 4gbytz
   text: |-
     ## 生产环境：备份 etcd
 

@@ -42,8 +42,8 @@ meta.description:
   linted: 701mj3
   text: '**<<sent>> 条连接全部成功**。这个节点知道那个 Pod 已经不在了。'
 when-kube-proxy-stops:
-  source: rnihcp
-  linted: vh17k7
+  source: d6jewb
+  linted: v3ul7m
   text: |-
     ## 过时规则：kube-proxy 停止之后
 

@@ -125,8 +125,8 @@ what-a-pod-asks-for:
 
     这是默认的 `dnsPolicy: ClusterFirst`。名为 `Default` 的策略则照搬节点的设置；设置了 `hostNetwork: true` 的 Pod 也会得到节点的设置，除非它写了 `dnsPolicy: ClusterFirstWithHostNet`。
 when-the-address-changes:
-  source: 5oc4qc
-  linted: 1o3u7f
+  source: 8elwkr
+  linted: i0182p
   text: |-
     ## 缓存：旧答案会保留多久
 
