@@ -15,6 +15,11 @@ test.each([
   ["pods/wake-the-shop", "other-signal", /missed|cake/],
   ["termination/past-the-shell", "forwards-without-waiting", /never reached|forwards no/],
   ["load-balancing/one-public-address", "source-ranges", /leads to the Service|selector must/],
+  ["scheduler/filter-table", "ignores-the-cordon", /rule that requires|keep the toleration/],
+  ["deployments/scale-and-update", "no-registry", /CONTAINER=IMAGE|"hello-app:2\.0/],
+  ["containers/build-a-container", "second-command-outside", /Which namespace covers/],
+  ["api-server/webhook-trap", "namespace-label-on-pods", /--show-labels/],
+  ["certificates/join-a-node", "joins-the-control-plane", /token/],
 ])("%s does not tell the case %s that %s", (id, name, falseClaim) => {
   const { lab, cases } = loadLab(id);
   const { submission, refusedBy } = cases.mistakes.find((mistake) => mistake.id === name)!;

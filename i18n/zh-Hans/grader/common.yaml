@@ -259,9 +259,9 @@ messages.probe-errored.happened:
   linted: ftw9fp
   text: 探针的命令无法启动，所以卡死的容器一直没有被杀死。
 messages.probe-errored.next:
-  source: dwycg5
-  linted: 93kvfz
-  text: 用 kubectl exec 试试这条命令，镜像里可能没有它。httpGet、tcpSocket 和 grpc 探针不依赖镜像中的程序。
+  source: nv4jmr
+  linted: f0avdl
+  text: 在 Pod 的事件中查看探针的报错。kubelet 不会替你启动 shell，所以命令的第一项必须是镜像里某个程序的名称。
 messages.false-alarm.expected:
   source: kpw34j
   linted: ip2wom

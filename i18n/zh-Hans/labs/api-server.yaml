@@ -182,9 +182,9 @@ lost-update/messages.title-kept.happened:
   linted: v6lf3g
   text: '原有的条目 `title: guests` 丢了。'
 lost-update/messages.title-kept.next:
-  source: bp1eez
-  linted: 1jp6te
-  text: PUT 会替换整个对象，你的请求漏掉了什么？
+  source: ip7zb8
+  linted: o023rn
+  text: 你的哪次写入改了这个键，或者在替换对象时漏掉了它？
 lost-update/phrases.still-running:
   source: p2xpy2
   linted: tvph25
@@ -420,9 +420,9 @@ only-from-registry/messages.changed.happened:
   linted: gnqs69
   text: '`kubectl set image` 把外部镜像带进了 `prod`。'
 only-from-registry/messages.changed.next:
-  source: ktjml4
-  linted: cv2tql
-  text: 这属于哪种操作？策略匹配这种操作吗？
+  source: ng2te7
+  linted: tr7lj1
+  text: 这是哪种操作？检查策略是否匹配它，以及你的表达式是否会拒绝新镜像。
 only-from-registry/messages.foreign/anywhere.expected:
   source: aiv5jm
   linted: o5tkrc
@@ -643,9 +643,9 @@ webhook-trap/messages.guard-comes-back/unreached.happened:
   linted: gw3oys
   text: guard 在运行，但 API 服务器调用它失败了。
 webhook-trap/messages.guard-comes-back/unreached.next:
-  source: is9bux
-  linted: gghhgf
-  text: 按 first.yaml 恢复 `clientConfig`。API 服务器调用的是 Service 的端口，即 443。
+  source: 3gr606
+  linted: qru5m6
+  text: 运行 `kubectl apply -f shop.yaml`，对照报错检查你的 `clientConfig`。
 webhook-trap/messages.prod-guarded/replicas.expected:
   source: 73g5l3
   linted: y6po04
@@ -715,9 +715,9 @@ webhook-trap/messages.prod-guarded.happened:
   linted: 266avu
   text: Pod `shop` 进入了 `prod`。
 webhook-trap/messages.prod-guarded.next:
-  source: acmhsk
-  linted: 0drvuu
-  text: 执行 `kubectl apply -f shop.yaml`。对照 `kubectl get namespace prod --show-labels` 检查你的选择器，再对照 `first.yaml` 检查你的规则。
+  source: 54dn9y
+  linted: o6yv5k
+  text: 对比 `guard.yaml` 和 `first.yaml`。哪处改动放过了这个 Pod？如果是选择器，看看它检查的是谁的标签。
 webhook-trap/messages.agent-runs.expected:
   source: wgii6x
   linted: aavgrc

@@ -129,9 +129,9 @@ a-year-passes/messages.you.happened:
   linted: f2o597
   text: 把时间快进到 13:00 之后，你的 `kubectl get nodes` 失败了：{said}
 a-year-passes/messages.you.next:
-  source: zwoj9h
-  linted: 450ljk
-  text: 对比 `~/.kube/config` 和节点上的 `/etc/kubernetes/admin.conf`。kubeadm 续期的是哪一个？
+  source: lwydao
+  linted: wzl2ws
+  text: 查看 kubectl 的报错。如果与你的凭据有关，就对比 `~/.kube/config` 和节点上的 `/etc/kubernetes/admin.conf`。
 a-year-passes/messages.shop.expected:
   source: pa8ujp
   linted: 80r85l
@@ -315,9 +315,9 @@ join-a-node/messages.joined.happened:
   linted: lxayq1
   text: 集群中还没有处于 `Ready` 的 `worker-2`。
 join-a-node/messages.joined.next:
-  source: l3a2de
-  linted: ggvu31
-  text: 查看 `kubeadm join` 的报错。在控制平面上执行 `kubeadm token list`，可以看到哪些令牌有效。
+  source: t5z9mj
+  linted: fzzm7d
+  text: '`kubeadm join` 是在 `worker-2` 上运行的吗？如果是，把它的输出完整读一遍。'
 join-a-node/messages.key.expected:
   source: dme81q
   linted: o2p7wl

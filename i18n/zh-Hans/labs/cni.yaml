@@ -999,9 +999,9 @@ install-flannel/messages.agent.happened:
   linted: ekh8bi
   text: 有节点上的 `flanneld` 没能启动后端。
 install-flannel/messages.agent.next:
-  source: 357svj
-  linted: ewy3op
-  text: 查看 `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld` 的输出，与各节点的 Pod CIDR 对比。
+  source: yedeel
+  linted: qv2dxo
+  text: 查看 `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`。如果没有日志，就查看 Pod 的事件。
 install-flannel/messages.subnet.expected:
   source: uxj8vq
   linted: 7p1zwo
@@ -1011,9 +1011,9 @@ install-flannel/messages.subnet.happened:
   linted: 38gdq8
   text: 有节点仍不具备启动 Pod 的条件。
 install-flannel/messages.subnet.next:
-  source: 1ue3he
-  linted: sn2kze
-  text: 对比 `web` Pod 的事件和 `flanneld` 的日志。
+  source: 0x9f3y
+  linted: ia7v67
+  text: 对比某个 `web` Pod 的事件和 `flanneld` 的日志。那个文件写到节点上了吗？写在哪里？
 install-flannel/messages.subnet/network.expected:
   source: vsuubq
   linted: kofyea
@@ -1035,9 +1035,9 @@ install-flannel/messages.pods/web.happened:
   linted: gbynsj
   text: '`web` 的两个 Pod 没有全部就绪。'
 install-flannel/messages.pods/web.next:
-  source: ci3xu0
-  linted: 6odsec
-  text: 查看某个 `web` Pod 的事件。Init 容器必须把插件和 conflist 都装到节点上。
+  source: at6344
+  linted: 4vii4n
+  text: 查看某个 `web` Pod 的事件。
 install-flannel/messages.pods.expected:
   source: 3acsm1
   linted: buifpa

@@ -297,9 +297,9 @@ move-the-settings/messages.currency/read.happened:
   linted: io6k5u
   text: 测试修改了 ConfigMap 中的 `CURRENCY`，新 Pod 却没有拿到新值。
 move-the-settings/messages.currency/read.next:
-  source: efiohm
-  linted: 3785wx
-  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量是固定值，还是引用？
+  source: 4ixo88
+  linted: zajzsm
+  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量的值从哪里来？
 move-the-settings/messages.password.expected:
   source: 6q6txq
   linted: yxmrlp
@@ -309,9 +309,9 @@ move-the-settings/messages.password.happened:
   linted: upq34a
   text: 测试修改了 Secret，新 Pod 却没有拿到新密码。
 move-the-settings/messages.password.next:
-  source: efiohm
-  linted: 3785wx
-  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量是固定值，还是引用？
+  source: 4ixo88
+  linted: zajzsm
+  text: 查看 `kubectl describe pods` 中的 `Environment`。这个变量的值从哪里来？
 move-the-settings/messages.stuck.expected:
   source: kzb9ys
   linted: t59mr8

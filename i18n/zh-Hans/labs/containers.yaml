@@ -246,17 +246,17 @@ build-a-container/messages.built/interfaces.expected:
   linted: i36zz5
   text: 不出现节点的任何接口
 build-a-container/messages.built/interfaces.observed:
-  source: qfjm96
-  linted: nuvnir
-  text: 列表中有 eth0
+  source: 0mvwqr
+  linted: 19qbsg
+  text: 列出了节点的网络接口
 build-a-container/messages.built/interfaces.happened:
   source: a3ofa2
   linted: 9yix4y
   text: 你的命令仍能看到节点的网络接口。
 build-a-container/messages.built/interfaces.next:
-  source: zywisz
-  linted: r1d01p
-  text: 进程已经隐藏了，再看看 `ip link` 的输出。这归哪种命名空间管？
+  source: c8v6lc
+  linted: jvh56c
+  text: 看看 `ip link` 的输出。命令的这一部分是在哪个网络命名空间里运行的？
 build-a-container/hints.0:
   source: b9v1in
   linted: dkusne

@@ -276,9 +276,9 @@ quarantine-a-pod/messages.released.happened:
   linted: frh6i1
   text: 带有 `/tmp/dump` 的 Pod 仍然匹配其属主的选择器。
 quarantine-a-pod/messages.released.next:
-  source: rdwz5l
-  linted: y4ntew
-  text: 多出来的标签不影响匹配。选择器要求哪些标签？
+  source: 2zflv4
+  linted: 5tff1u
+  text: 对比那个 Pod 的标签和 ReplicaSet 的选择器。两者还匹配吗？
 quarantine-a-pod/messages.released/lost.expected:
   source: 0xccrq
   linted: exqhub
@@ -336,9 +336,9 @@ quarantine-a-pod/messages.serving.happened:
   linted: zszxc0
   text: ReplicaSet 的就绪 Pod 不再是三个。
 quarantine-a-pod/messages.serving.next:
-  source: ayyciy
-  linted: zhlq0a
-  text: 让副本数保持为 3，这样释放一个 Pod 后，控制器才会补建。
+  source: xoei1i
+  linted: elkhqn
+  text: 对照任务，检查 `kubectl get replicasets` 的 DESIRED 和 READY 列。
 quarantine-a-pod/facts.dump:
   source: lvbun3
   linted: gjps57
@@ -605,9 +605,9 @@ who-owns-this-field/messages.scale-kept.next:
   linted: wn11er
   text: 提交文件后，执行 `kubectl get deployment web -o yaml --show-managed-fields`。`replicas` 现在归谁所有？
 who-owns-this-field/messages.image-kept.expected:
-  source: j2y6yy
-  linted: mbxs2h
-  text: 保持 release-bot 设置的镜像 web-app:2.0
+  source: a8mlc9
+  linted: ajk15m
+  text: 镜像是 release-bot 设置的 workbook.example/web-app:2.0
 who-owns-this-field/messages.image-kept.happened:
   source: uc0xg7
   linted: 84fu10

@@ -109,6 +109,38 @@ it-does-nothing/checks.no-busy-loop.proves:
   source: 8a2955
   linted: hn0urd
   text: 它在两轮之间会停顿。
+it-does-nothing/messages.creates/none.expected:
+  source: l2w8f5
+  linted: gefft0
+  text: Website blog 有对应的 Deployment
+it-does-nothing/messages.creates/none.observed:
+  source: bov27n
+  linted: sfuar9
+  text: 没有 Deployment
+it-does-nothing/messages.creates/none.happened:
+  source: edzq4v
+  linted: 3864aw
+  text: '`blog` 没有得到 Deployment。'
+it-does-nothing/messages.creates/none.next:
+  source: 1pi9a7
+  linted: dk90kp
+  text: 运行 `timeout 60 node operator.ts`，看看有没有报错。
+it-does-nothing/messages.cleans-up/none.expected:
+  source: 7svtaz
+  linted: 8oznkw
+  text: Deployment 随 Website 一起删除
+it-does-nothing/messages.cleans-up/none.observed:
+  source: 8zzy8j
+  linted: sxzgqg
+  text: 从未创建过 Deployment
+it-does-nothing/messages.cleans-up/none.happened:
+  source: rfg7d8
+  linted: kx4yjx
+  text: '`blog` 从未有过可删除的 Deployment。'
+it-does-nothing/messages.cleans-up/none.next:
+  source: 1pi9a7
+  linted: dk90kp
+  text: 运行 `timeout 60 node operator.ts`，看看有没有报错。
 it-does-nothing/messages.reports/zero.expected:
   source: olzmd4
   linted: 2qedkr
@@ -606,9 +638,9 @@ repair-the-yaml/messages.keeps.happened:
   linted: vwzspf
   text: 对象 `good` 没能连同 size 一起保存。
 repair-the-yaml/messages.keeps.next:
-  source: xj2tvp
-  linted: azcn6k
-  text: Schema 必须列出 spec，以及其中的 size。
+  source: 66s4cz
+  linted: s07kki
+  text: 提交 `good.yaml`，对照你的 schema 检查报错和存下来的对象。
 repair-the-yaml/messages.refuses.expected:
   source: a9i332
   linted: ovb5tx

@@ -79,9 +79,9 @@ roll-back/messages.restored/server.happened:
   linted: g1bqra
   text: 版本对了，但应用没有响应。
 roll-back/messages.restored/server.next:
-  source: m3s7l8
-  linted: hjl82i
-  text: 如果容器设置了 `command` 或 `args`，把它们删掉，让镜像自己启动应用。
+  source: ycfgv8
+  linted: soxe4h
+  text: 先看 `kubectl get pods`，再用 `describe` 查看某个 Pod 的状态，以及容器运行的是什么。
 roll-back/messages.restored/ready.expected:
   source: 27jw29
   linted: a8jmt8
@@ -217,17 +217,17 @@ scale-and-update/messages.gone.next:
   linted: uurugz
   text: 撤销删除它的那条命令，或者重新开始。
 scale-and-update/messages.updated/image.expected:
-  source: pswj4q
-  linted: r3mmiv
-  text: shop 的 Pod 模板使用 hello-app:2.0
+  source: 4x6cl9
+  linted: 2ymajw
+  text: shop 的 Pod 模板使用 gcr.io/google-samples/hello-app:2.0
 scale-and-update/messages.updated/image.happened:
   source: stir86
   linted: iyuti6
   text: '`shop` 的 Pod 模板里写的是 {found}。'
 scale-and-update/messages.updated/image.next:
-  source: s4o1uy
-  linted: edkomj
-  text: '`kubectl set image` 的参数是 `CONTAINER=IMAGE`。`kubectl get deployments -o wide` 会显示这两项。'
+  source: y9c68h
+  linted: boaizd
+  text: 对比 `kubectl get deployments -o wide` 的 IMAGES 列和任务中完整的镜像名称。
 scale-and-update/messages.updated/server.expected:
   source: hj5tks
   linted: rp2wm1
@@ -237,9 +237,9 @@ scale-and-update/messages.updated/server.happened:
   linted: g1bqra
   text: 版本对了，但应用没有响应。
 scale-and-update/messages.updated/server.next:
-  source: m3s7l8
-  linted: hjl82i
-  text: 如果容器设置了 `command` 或 `args`，把它们删掉，让镜像自己启动应用。
+  source: ycfgv8
+  linted: soxe4h
+  text: 先看 `kubectl get pods`，再用 `describe` 查看某个 Pod 的状态，以及容器运行的是什么。
 scale-and-update/messages.updated/ready.expected:
   source: 27jw29
   linted: a8jmt8
@@ -361,9 +361,9 @@ write-a-deployment/messages.replicas/server.happened:
   linted: qile93
   text: '`api` 的 Pod 启动了，但应用没有响应。'
 write-a-deployment/messages.replicas/server.next:
-  source: m3s7l8
-  linted: hjl82i
-  text: 如果容器设置了 `command` 或 `args`，把它们删掉，让镜像自己启动应用。
+  source: ycfgv8
+  linted: soxe4h
+  text: 先看 `kubectl get pods`，再用 `describe` 查看某个 Pod 的状态，以及容器运行的是什么。
 write-a-deployment/messages.replicas/ready.expected:
   source: ekygac
   linted: e5hbix
@@ -385,9 +385,9 @@ write-a-deployment/messages.labels/app.happened:
   linted: 3yzy6n
   text: '`api` 没有 Pod 带上标签 `app=api`。'
 write-a-deployment/messages.labels/app.next:
-  source: kvnz9z
-  linted: pvez14
-  text: 文件中有两处 `metadata`。哪一处描述的是 Pod？
+  source: v8c20d
+  linted: 17x1ok
+  text: 对照任务，检查文件中 `template` 下的标签。
 write-a-deployment/messages.labels/tier.expected:
   source: z53823
   linted: xfch8r
@@ -397,9 +397,9 @@ write-a-deployment/messages.labels/tier.happened:
   linted: 3cctoq
   text: Pod 有 `app=api`，但没有 `tier=backend`。
 write-a-deployment/messages.labels/tier.next:
-  source: kvnz9z
-  linted: pvez14
-  text: 文件中有两处 `metadata`。哪一处描述的是 Pod？
+  source: v8c20d
+  linted: 17x1ok
+  text: 对照任务，检查文件中 `template` 下的标签。
 write-a-deployment/messages.labels/value.expected:
   source: 5et188
   linted: v50lmh

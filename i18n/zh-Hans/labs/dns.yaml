@@ -684,9 +684,9 @@ names-of-the-office/messages.cluster.happened:
   linted: ozmwrs
   text: '{name} 解析不了了。'
 names-of-the-office/messages.cluster.next:
-  source: iuwryc
-  linted: 1bbhwt
-  text: 集群的区域已经无法解析了。保留 `.:53` 块中的 `kubernetes` 插件，并检查文件中的花括号。
+  source: xiwvem
+  linted: 1h0heu
+  text: 在 CoreDNS 的日志中查找报错，并对照初始文件检查 `.:53` 块。
 names-of-the-office/messages.internet.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -700,9 +700,9 @@ names-of-the-office/messages.internet.happened:
   linted: ozmwrs
   text: '{name} 解析不了了。'
 names-of-the-office/messages.internet.next:
-  source: 54fucd
-  linted: vq0e4q
-  text: 其他域名不再转发给原来的上游了。保留 `.:53` 块中的 `forward . /etc/resolv.conf`。
+  source: xiwvem
+  linted: 1h0heu
+  text: 在 CoreDNS 的日志中查找报错，并对照初始文件检查 `.:53` 块。
 names-of-the-office/phrases.goes-to:
   source: wpd0tt
   linted: z8e50z

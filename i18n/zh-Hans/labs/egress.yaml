@@ -64,9 +64,9 @@ masquerade-by-hand/messages.translated.happened:
   linted: osf35q
   text: 访问互联网时出了问题：{found}。
 masquerade-by-hand/messages.translated.next:
-  source: 18w8fs
-  linted: 4wc6lv
-  text: 把你的链与 `ssh worker-2 iptables -t nat -S IP-MASQ-AGENT` 的输出对比一下。
+  source: zckxac
+  linted: dzkt4i
+  text: 对照 `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`，跟踪发往那台服务器的数据包。有规则匹配它吗？最先匹配的是哪条？
 masquerade-by-hand/messages.translated/private.expected:
   source: f51v5g
   linted: lba421
@@ -525,9 +525,9 @@ own-address/messages.reserved/reply.happened:
   linted: q9h2q6
   text: '`payments` 没有收到银行的回包。'
 own-address/messages.reserved/reply.next:
-  source: uvrsii
-  linted: dl05gm
-  text: 网关要用 ARP 查找回包的目的地址。哪台机器会应答？
+  source: v3w87a
+  linted: qb6yu3
+  text: 跟踪银行的回包。网关用 ARP 查询它的目的地址时，有节点应答并把它转给 Pod 吗？
 own-address/messages.reserved.expected:
   source: fjccu4
   linted: js9sz4

@@ -455,9 +455,9 @@ which-command/messages.writes-again.happened:
   linted: ojng2w
   text: 集群拒绝创建新的 ConfigMap。
 which-command/messages.writes-again.next:
-  source: 72sxee
-  linted: bt7q8g
-  text: 执行 `etcdctl alarm list` 和 `etcdctl endpoint status -w table`。对象这么少，是什么占满了数据库？
+  source: qz7jxy
+  linted: acqz9i
+  text: 运行 `etcdctl alarm list` 和 `etcdctl endpoint status -w table`。还有告警吗？数据库有多大？
 which-command/messages.only-disarmed.expected:
   source: zj2sy3
   linted: hjnnyk

@@ -50,9 +50,9 @@ fix-two-pods/messages.frontend/image.happened:
   linted: d5g3xi
   text: 没有名为 `frontend` 的 Pod 运行与 `reports` 相同的镜像。
 fix-two-pods/messages.frontend/image.next:
-  source: gt4fn3
-  linted: wdbjp0
-  text: 查看 `kubectl describe pod frontend` 末尾的事件，再同样查看 `reports`。
+  source: twtv3e
+  linted: kdoct8
+  text: 逐个字符对比 `kubectl describe pod frontend` 和 `kubectl describe pod reports` 中的 `Image`。
 fix-two-pods/messages.frontend/server.expected:
   source: 0y67qz
   linted: z217cl
@@ -62,9 +62,9 @@ fix-two-pods/messages.frontend/server.happened:
   linted: epglwa
   text: '`frontend` 的镜像对了，但没有返回欢迎页面。'
 fix-two-pods/messages.frontend/server.next:
-  source: e9jzyl
-  linted: 1sq7et
-  text: 如果容器设置了 `command`，把它删掉，让镜像自己启动 nginx。
+  source: nn1igi
+  linted: yzuxf9
+  text: 在 `kubectl describe pod frontend` 中查看容器的状态，以及是否设置了命令。
 fix-two-pods/messages.frontend/pull.expected:
   source: 0y67qz
   linted: z217cl
@@ -269,9 +269,9 @@ run-a-pod/messages.running/server.happened:
   linted: 7m5rpr
   text: '`greeter` 的镜像没错，但它的 Web 服务器没有响应。'
 run-a-pod/messages.running/server.next:
-  source: 4o45r5
-  linted: jxz0po
-  text: 查看 `kubectl describe pod greeter`。在镜像后面输入的任何内容，都可能取代镜像原本要启动的 Web 服务器。
+  source: o5ah7f
+  linted: 4avxhn
+  text: 在 `kubectl describe pod greeter` 中查看容器的状态，以及是否带有参数。
 run-a-pod/messages.running/pull.expected:
   source: 4mwnm4
   linted: rj15du
@@ -297,9 +297,9 @@ run-a-pod/messages.deleted.happened:
   linted: u96319
   text: Pod `leftover` 还在。
 run-a-pod/messages.deleted.next:
-  source: x22rfx
-  linted: bwgiia
-  text: 在 `kubectl delete` 后面先写对象的类型，再写名称。
+  source: ds7z1s
+  linted: 33bi9k
+  text: 在 `kubectl get pods` 中找到那个 Pod，把它的类型和名称传给 `kubectl delete`。
 run-a-pod/hints.0:
   source: c0y4l6
   linted: 6kek5j
@@ -382,9 +382,9 @@ write-a-manifest/messages.running/server.happened:
   linted: 986ygw
   text: '`cache` 的镜像对了，但 Redis 没有响应。'
 write-a-manifest/messages.running/server.next:
-  source: fukuir
-  linted: 73dgxc
-  text: 查看 `kubectl get pods -n shop`。镜像会自己启动 Redis，所以容器不需要 `command`。
+  source: ha1z9q
+  linted: w9a4jd
+  text: 在 `kubectl describe pod cache -n shop` 中查看容器的状态，以及是否设置了命令。
 write-a-manifest/messages.running/pull.expected:
   source: 2mcdnh
   linted: hd8jpw

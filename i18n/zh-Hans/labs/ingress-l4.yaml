@@ -553,9 +553,9 @@ still-pending/messages.made-again.happened:
   linted: jbios6
   text: 删除过 Service 之后，这个应用仍没有可用的负载均衡器。
 still-pending/messages.made-again.next:
-  source: xel61v
-  linted: 30b2k9
-  text: 只有同时消除原因，重建才有用。Service 建好后，查看它的事件和 spec。
+  source: x8foph
+  linted: eq02es
+  text: 查看这个 Service 现在的事件和 spec。原因可能和之前不一样了。
 still-pending/phrases.other-service:
   source: e3qj8e
   linted: d1feo2

@@ -151,9 +151,9 @@ rule-that-lasts/messages.blocked.happened:
   linted: 5v6qes
   text: 规则同步、端点更换之后，`crawler` 能访问 `search`。
 rule-that-lasts/messages.blocked.next:
-  source: ee5kn0
-  linted: 0n3w3n
-  text: 执行 `sleep 40` 后，在 `ssh worker-1 iptables-save` 里找你的规则。如果还在，数据包经过它是在 DNAT 之前还是之后？
+  source: gfe7xb
+  linted: kg9ie0
+  text: 执行 `sleep 40` 后，在 `ssh worker-1 iptables-save` 中查找你的规则。如果规则还在，数据包会经过它吗？经过时的地址是什么？
 rule-that-lasts/messages.open/clients.expected:
   source: l30q3s
   linted: hdqzv0

@@ -241,9 +241,9 @@ without-api-server/messages.mirror-deleted.happened:
   linted: yu5hiu
   text: '`kubectl delete` 删掉的只是镜像 Pod，静态 Pod 不会因此停止。'
 without-api-server/messages.mirror-deleted.next:
-  source: n98cxd
-  linted: lkfw4j
-  text: 对比 `kubectl get pods` 和 `ssh worker-1 crictl ps` 中 legacy 的存在时长。你删掉的是什么？
+  source: vng7c0
+  linted: 9ei4ua
+  text: 运行 `ssh worker-1 ls /etc/kubernetes/manifests`。kubelet 从哪里读取 legacy？你删掉的又是什么？
 without-api-server/messages.alone/other-pod.expected:
   source: vn1dyr
   linted: ighv12

@@ -204,9 +204,9 @@ route-two-pods/messages.pods/gateway.happened:
   linted: 5vfsif
   text: 有命名空间缺少经 169.254.1.1 的默认路由。
 route-two-pods/messages.pods/gateway.next:
-  source: get8ny
-  linted: zyn0wg
-  text: 内核只接受直连链路上的网关。先用 `ip route add 169.254.1.1 dev eth0` 声明它是直连的。
+  source: 65chat
+  linted: 9kfdgv
+  text: 在两个命名空间里查看 `ip route`。如果内核拒绝了这个网关，可以用 `ip route add 169.254.1.1 dev eth0` 让它在链路上直接可达。
 route-two-pods/messages.routed.expected:
   source: 3o93js
   linted: k1p6ie

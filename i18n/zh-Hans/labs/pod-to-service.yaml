@@ -332,9 +332,9 @@ service-by-hand/messages.node.happened:
   linted: ngs8nk
   text: '`worker-1` 从 10.200.0.10:8080 拿不到页面。'
 service-by-hand/messages.node.next:
-  source: 61sw73
-  linted: ivbnja
-  text: 节点自己发出的数据包不经过入站的钩子，那它经过哪一个？
+  source: fhxbxk
+  linted: s5wcc8
+  text: 节点自己发出的数据包经过哪个钩子？检查那里是否有规则把这个请求改写到 Pod 的地址和端口。
 service-by-hand/messages.only.expected:
   source: kwu8nh
   linted: 3rh5ze

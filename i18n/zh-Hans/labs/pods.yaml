@@ -1350,6 +1350,22 @@ shared-memory/checks.programs.proves:
   source: d4l3x5
   linted: qai6gj
   text: 程序本身不需要任何改动。
+shared-memory/messages.queue/init.expected:
+  source: m5d3ij
+  linted: ljwurm
+  text: recorder 和 encoder 同时运行
+shared-memory/messages.queue/init.observed:
+  source: aj6s53
+  linted: 0n1cnq
+  text: '{found} 是 Init 容器'
+shared-memory/messages.queue/init.happened:
+  source: 1pko3l
+  linted: s5zyul
+  text: '`{found}` 是 Init 容器，所以其他容器要等它退出。'
+shared-memory/messages.queue/init.next:
+  source: m0p5xi
+  linted: bpd3ga
+  text: 查看 `kubectl get pods` 的 STATUS 列。同时运行的容器应该写在哪个列表里？
 shared-memory/messages.segments.observed:
   source: rthmqv
   linted: uufuw9
@@ -1367,9 +1383,9 @@ shared-memory/messages.queue.happened:
   linted: o06auk
   text: '`encoder` 没有在 Pod `camera` 中找到队列。'
 shared-memory/messages.queue.next:
-  source: 92oir8
-  linted: 4jww1y
-  text: 在两个容器中对比 `readlink /proc/self/ns/ipc` 的结果。哪些容器会共用 IPC 命名空间？
+  source: h4xufk
+  linted: cspliw
+  text: 运行 `kubectl get pods`。两个容器都在运行吗？它们共用同一个 IPC 命名空间吗？
 shared-memory/messages.memory.expected:
   source: 7f4ktr
   linted: j903ce

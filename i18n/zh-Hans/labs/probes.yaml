@@ -779,9 +779,9 @@ database-down/messages.no-restarts.happened:
   linted: 70vkt2
   text: 数据库宕机 {afterSeconds} 秒后，kubelet 杀死了一个容器。
 database-down/messages.no-restarts.next:
-  source: 6ld3d9
-  linted: q6fn0y
-  text: 存活探针检查的是哪个路径？重启能修好它检查的东西吗？
+  source: hqe13y
+  linted: 1ipbaw
+  text: 查看 `Unhealthy` 事件。哪个探针失败了？重启能消除失败的原因吗？
 database-down/messages.timeout-only.expected:
   source: s2so1v
   linted: v5r1hb
@@ -2606,9 +2606,9 @@ slow-starter/messages.survives-start.happened:
   linted: pvkjfo
   text: 容器启动需要 {needsSeconds} 秒，在 {afterSeconds} 秒后被杀死。
 slow-starter/messages.survives-start.next:
-  source: vkj8v6
-  linted: bh7yz1
-  text: 哪种探针会等待启动完成？
+  source: pusr46
+  linted: sqqxuq
+  text: 查看 `Unhealthy` 事件。这个探针为什么失败？那时它该开始探测了吗？
 slow-starter/messages.startup-once.expected:
   source: o4metx
   linted: zudhn9
@@ -2666,9 +2666,9 @@ slow-starter/messages.hang-replaced.happened:
   linted: xgmryv
   text: 卡死 30 秒后，仍没有新容器运行。
 slow-starter/messages.hang-replaced.next:
-  source: mjw1y0
-  linted: 85irwe
-  text: 把存活探针的 `periodSeconds` × `failureThreshold`、`timeoutSeconds` 和宽限期加起来。
+  source: cjbubu
+  linted: n9axpj
+  text: 应用卡死后，存活探针会失败吗？如果会，把它的 `periodSeconds` × `failureThreshold`、`timeoutSeconds` 和宽限期加起来。
 slow-starter/messages.delay-leaves-gap.expected:
   source: x3qjsr
   linted: 0f3n03
@@ -2774,9 +2774,9 @@ slow-starter/messages.serves.happened:
   linted: ovq4q1
   text: 应用已监听 30 秒，Pod 仍未就绪。
 slow-starter/messages.serves.next:
-  source: g9cb8n
-  linted: h8ljyt
-  text: 要等下一次探测成功才会就绪。检查各探针的延迟和周期。
+  source: 6h7gml
+  linted: t6xedl
+  text: 在 Pod 的事件中查找失败的探测，并检查每个探针的延迟和周期。
 slow-starter/messages.same-app.expected:
   source: 6hx90i
   linted: 45vury

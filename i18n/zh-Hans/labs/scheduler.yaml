@@ -836,9 +836,9 @@ filter-table/messages.runs-on-b/only.happened:
   linted: n0ln26
   text: 封锁 `node-b` 后，Pod 没有回到 `node-e`。
 filter-table/messages.runs-on-b/only.next:
-  source: l5efcy
-  linted: 6vi8uz
-  text: 删除强制要求 `node-b` 的规则，保留容忍度。
+  source: wb9g5r
+  linted: q53lje
+  text: 你的哪条调度规则让 Pod 去不了 `node-e`，或者让它能去已封锁的节点？
 filter-table/story.close-e:
   source: vkvx05
   linted: 0d7rqa
@@ -1638,9 +1638,9 @@ stuck-pending/messages.ledger.happened:
   linted: 5zpvb4
   text: '`ledger` 没有运行。'
 stuck-pending/messages.ledger.next:
-  source: 1re3os
-  linted: ml0e14
-  text: 把 ledger 的节点选择器与 `kubectl describe pv` 输出中的节点亲和性对比。
+  source: taqzta
+  linted: 6o7it2
+  text: 查看它的事件，再对比它能用的节点和 `kubectl describe pv` 中的节点亲和性。
 stuck-pending/messages.exporter.expected:
   source: 5c8ew9
   linted: tfvk7y

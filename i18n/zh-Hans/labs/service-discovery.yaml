@@ -75,9 +75,9 @@ use-names/messages.connects.happened:
   linted: acgh62
   text: '`worker` 启动了，但没有报告两个连接都是 `ok`。'
 use-names/messages.connects.next:
-  source: 5qnhor
-  linted: 2ob1r7
-  text: 查看 `kubectl logs deployment/worker`，找出失败的是哪个连接，再用 `kubectl get services -A` 确认那个 Service 所在的命名空间。
+  source: lsmffz
+  linted: n9bpfz
+  text: 查看 `kubectl logs deployment/worker`，找出哪个连接失败，再把它的主机名与 `kubectl get services -A` 对比。
 use-names/messages.follows.expected:
   source: qrdxa0
   linted: iiyrnb

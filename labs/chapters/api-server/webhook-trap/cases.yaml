@@ -24,6 +24,16 @@ right:
         +        - { key: kubernetes.io/metadata.name, operator: In, values: [prod, default] }
 
 wrong:
+  namespace-label-on-pods:
+    says: looks for the namespace's label on the Pod
+    edits:
+      guard.yaml: |
+        -    namespaceSelector:
+        -      matchExpressions:
+        -        - { key: kubernetes.io/metadata.name, operator: NotIn, values: [guard-system, kube-system] }
+        +    objectSelector:
+        +      matchLabels: { kubernetes.io/metadata.name: prod }
+    fails: prod-guarded
   restart:
     says: a restart of the API server helps
     answers: { by-restart: yes }

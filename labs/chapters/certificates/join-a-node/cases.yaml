@@ -29,6 +29,10 @@ right:
       - ssh worker-2 kubeadm join 192.168.64.2:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification
 
 wrong:
+  joins-the-control-plane:
+    commands:
+      - ssh control-plane $(ssh control-plane kubeadm token create --print-join-command)
+    fails: joined
   with-scp:
     commands:
       - scp control-plane:/etc/kubernetes/pki/ca.key .

@@ -15,6 +15,10 @@ right:
       - ssh worker-1 'unshare --net unshare --pid --fork --mount-proc sh -c "ps -ef; ip a"'
 
 wrong:
+  second-command-outside:
+    commands: [ssh worker-1, "unshare --pid --fork --mount-proc --net ps -e; ip link", exit]
+    fails: built
+    message: built/interfaces
   loopback-of-the-node:
     commands: [ssh worker-1 'unshare -pf --mount-proc sh -c "ip link set lo up; ps -e; ip link show lo"']
     fails: built

@@ -41,6 +41,17 @@ right:
         +  const path = deployments + "/" + site.metadata.name + "-web";
 
 wrong:
+  owner-without-uid:
+    says: hides the error for an owner reference without a uid, so there is never a Deployment to delete
+    edits:
+      operator.ts: |
+        -        { apiVersion: "shop.example.com/v1", kind: "Website", name: site.metadata.name, uid: site.metadata.uid, controller: true },
+        +        { apiVersion: "shop.example.com/v1", kind: "Website", name: site.metadata.name, controller: true },
+        @@
+        -  for (const site of api.list(websites)) reconcile(site);
+        +  for (const site of api.list(websites)) try { reconcile(site); } catch (error) { console.log(String(error)); }
+    fails: creates
+    message: creates/none
   deploys:
     says: the definition makes a Deployment
     answers: { alone: deployment }

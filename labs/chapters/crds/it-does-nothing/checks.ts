@@ -55,7 +55,7 @@ export const code: LabCode = {
   checks: {
     creates: atMoment(
       () => CREATED_BY_MILLIS,
-      ({ world }) => checkReplicas(world, "creates", 2),
+      ({ world }) => hasDeployment(world) ?? checkReplicas(world, "creates", 2),
     ),
     follows: atMoment(
       () => SCALED_BY_MILLIS,
@@ -109,6 +109,10 @@ function deploymentsIn(world: World): readonly DeploymentObject[] {
   return objectsIn(world, { plural: "deployments", namespace: "default" }) as readonly DeploymentObject[];
 }
 
+function hasDeployment(world: World): Failure | undefined {
+  return deploymentsIn(world).length > 0 ? undefined : { kind: "failed", reason: "creates/none", facts: {} };
+}
+
 function checkReplicas(world: World, reason: string, desired: number): Failure | undefined {
   const replicas = deploymentsIn(world).reduce((sum, { spec }) => sum + (spec?.replicas ?? 0), 0);
   return replicas === desired ? undefined : { kind: "failed", reason, facts: { replicas, wish: desired } };
@@ -123,7 +127,9 @@ function checkStatus(world: World): Failure | undefined {
 }
 
 /** The garbage collector deletes the Deployment only if it has an owner reference. */
-function cleansUp({ world }: Evidence): Failure | undefined {
+function cleansUp({ world, lines }: Evidence): Failure | undefined {
+  const wasCreated = lines.some(({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Deployment");
+  if (!wasCreated) return { kind: "failed", reason: "cleans-up/none", facts: {} };
   return deploymentsIn(world).length === 0 ? undefined : { kind: "failed", reason: "cleans-up", facts: {} };
 }
 

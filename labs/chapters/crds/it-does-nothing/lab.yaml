@@ -33,4 +33,4 @@ checks:
   - { id: cleans-up, points: 2, code: true }
   - { id: runs-on, code: true }
   - { id: no-busy-loop, guard: true, code: true }
-prerequisites: { follows: [creates], repairs: [creates], reports: [creates] }
+prerequisites: { follows: [creates], repairs: [creates], reports: [creates], "cleans-up:cleans-up/none": [creates] }

@@ -39,6 +39,12 @@ right:
       - kubectl set image deployment/shop app=gcr.io/google-samples/hello-app:2.0
 
 wrong:
+  no-registry:
+    commands:
+      - kubectl scale deployment shop --replicas=6
+      - kubectl set image deployment/shop app=hello-app:2.0
+    fails: updated
+    message: updated/image
   stops-first:
     move: harmful
     commands:

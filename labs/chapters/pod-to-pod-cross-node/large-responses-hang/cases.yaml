@@ -16,6 +16,12 @@ right:
       - kubectl rollout restart deployment/client deployment/files
 
 wrong:
+  forgets-the-overhead:
+    commands:
+      - ssh worker-1 sed -i s/1500/1400/ /etc/cni/net.d/05-overlay.conflist
+      - ssh worker-2 sed -i s/1500/1400/ /etc/cni/net.d/05-overlay.conflist
+      - kubectl rollout restart deployment client files
+    fails: new-pods
   usual-value:
     commands:
       - ssh worker-1 'sed -i s/1500/1450/ /etc/cni/net.d/05-overlay.conflist'

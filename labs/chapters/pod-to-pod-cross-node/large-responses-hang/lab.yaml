@@ -84,6 +84,7 @@ checks:
   - { id: download, points: 2, code: true }
   - { id: network, guard: true, code: true }
   - { id: others, scope: true }
+prerequisites: { "download:download/old": [new-pods] }
 
 replies:
   mayBreak: [download/changed]

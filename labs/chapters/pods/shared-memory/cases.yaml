@@ -42,6 +42,14 @@ right:
         +      args:
 
 wrong:
+  encoder-blocks-recorder:
+    edits:
+      camera.yaml: |
+        -    - name: encoder
+        +  initContainers:
+        +    - name: encoder
+    fails: queue
+    message: queue/init
   host-ipc-in-two-pods:
     files:
       camera.yaml: |

@@ -72,4 +72,12 @@ checks:
         cel: >-
           ["recorder", "encoder"].all(name, objects.exists_one(p,
           (p.spec.containers + p.spec.?initContainers.orValue([])).exists(c, c.name == name)))
+
+diagnoses:
+  - message: queue/init
+    checks: [queue]
+    object: pod/camera
+    cel: object.spec.?initContainers.orValue([]).exists(c, !has(c.restartPolicy) && c.name in ["recorder", "encoder"])
+    observed: object.spec.initContainers.filter(c, !has(c.restartPolicy) && c.name in ["recorder", "encoder"])[0].name
+
 prerequisites: { memory: [queue] }

@@ -58,6 +58,15 @@ right:
         +            httpGet: { path: /ready, port: 8080 }
 
 wrong:
+  no-shell:
+    needsRun: true
+    says: gives a shell command as the name of the program
+    edits:
+      apps.yaml: |
+        -              command: [sh, -c, "test $(( $(date +%s) - $(stat -c %Y /tmp/heartbeat) )) -lt 20"]
+        +              command: ["test $(( $(date +%s) - $(stat -c %Y /tmp/heartbeat) )) -lt 15"]
+    fails: batch
+    message: probe-errored
   tcp-for-http:
     says: tcpSocket for the HTTP app
     edits:

@@ -25,6 +25,14 @@ right:
         +                  - { key: topology.kubernetes.io/zone, operator: In, values: [east] }
 
 wrong:
+  ignores-the-cordon:
+    says: tolerates every taint, so a cordon does not send the Pod back to node-e
+    edits:
+      shop.yaml: |
+        -        - { key: team, operator: Equal, value: web, effect: NoSchedule }
+        +        - { operator: Exists }
+    fails: runs-on-b
+    message: runs-on-b/only
   cordoned-fits:
     says: a cordoned node still takes Pods
     answers: { node-a: fits }

@@ -69,7 +69,7 @@ messages:
     expected: data.title is still guests
     observed: it was changed or removed
     happened: "The board lost its entry `title: guests`."
-    next: A PUT replaces the whole object, so what did yours leave out?
+    next: Which of your writes changes that key, or replaces the object without it?
 phrases:
   still-running: still running
 story:

@@ -82,7 +82,7 @@ messages:
     expected: good keeps its image
     observed: "{observed}"
     happened: "`kubectl set image` brought a foreign image into `prod`."
-    next: Which operation is that, and does the policy match it?
+    next: Which operation is that? Check that the policy matches it, and that your expression rejects the new image.
   foreign/anywhere:
     expected: foreign is rejected
     observed: "{observed}"

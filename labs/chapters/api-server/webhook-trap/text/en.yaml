@@ -33,7 +33,7 @@ messages:
     expected: the running guard answers the API server
     observed: the call to the webhook failed
     happened: The guard runs, but the API server's call to it failed.
-    next: Restore `clientConfig` from first.yaml. The API server calls the Service's port, 443.
+    next: Run `kubectl apply -f shop.yaml`, and compare the error with your `clientConfig`.
   prod-guarded/replicas:
     expected: the webhook rejects every new Pod in prod
     observed: a Deployment's Pod was accepted
@@ -57,7 +57,7 @@ messages:
     expected: the Pod shop in prod is rejected
     observed: shop was accepted
     happened: The Pod `shop` got into `prod`.
-    next: Run `kubectl apply -f shop.yaml`. Compare your selector with `kubectl get namespace prod --show-labels`, and your rules with `first.yaml`.
+    next: Compare `guard.yaml` with `first.yaml`. Which change lets this Pod through? For a selector, check whose labels it tests.
   agent-runs:
     expected: agent in kube-system starts while the guard is down
     observed: it did not start

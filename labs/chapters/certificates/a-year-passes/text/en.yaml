@@ -46,7 +46,7 @@ messages:
     expected: a list of the nodes
     observed: "{said}"
     happened: "With the clock run past 13:00, your `kubectl get nodes` failed: {said}"
-    next: Compare `~/.kube/config` with `/etc/kubernetes/admin.conf` on the node. Which of them did kubeadm renew?
+    next: Read kubectl's error. If it concerns your credentials, compare `~/.kube/config` with `/etc/kubernetes/admin.conf` on the node.
   shop:
     expected: both original Pods of shop, never restarted
     observed: "{left} of them"

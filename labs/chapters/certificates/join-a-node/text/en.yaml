@@ -62,7 +62,7 @@ messages:
     expected: worker-2 in the state Ready
     observed: "{said}"
     happened: The cluster does not list `worker-2` as `Ready`.
-    next: Read the error from `kubeadm join`. On the control plane, `kubeadm token list` shows the tokens that are valid.
+    next: Did `kubeadm join` run on `worker-2`? If it did, read its whole output.
   key:
     expected: no control plane private key on the new node
     observed: "{path}"

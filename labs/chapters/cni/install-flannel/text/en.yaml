@@ -22,11 +22,11 @@ messages:
   agent:
     expected: flanneld to start its backend on each node
     happened: "`flanneld` did not start its backend on every node."
-    next: Read `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`, and compare it with the Pod CIDRs of the nodes.
+    next: Read `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`. If there is no log, read the Pod's events.
   subnet:
     expected: /run/flannel/subnet.env on each node
     happened: A node is still not set up to start Pods.
-    next: Compare the events of a `web` Pod with the log of `flanneld`.
+    next: Compare the events of a `web` Pod with the log of `flanneld`. Where on the node, if anywhere, does that file end up?
   subnet/network:
     expected: the cluster CIDR as Flannel's network
     happened: Flannel's network differs from the cluster CIDR.
@@ -34,7 +34,7 @@ messages:
   pods/web:
     expected: both Pods of web to run
     happened: The Pods of `web` did not both become ready.
-    next: Read the events of a `web` Pod. The init containers must install both the plugin and the conflist on the node.
+    next: Read the events of a `web` Pod.
   pods:
     expected: a reply between Pods on different nodes
     happened: "In a test, {found}."

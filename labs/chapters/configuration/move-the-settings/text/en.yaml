@@ -25,11 +25,11 @@ messages:
   currency/read:
     expected: a new Pod follows a change to CURRENCY in the ConfigMap
     happened: A test changed `CURRENCY` in the ConfigMap, but a new Pod did not get that value.
-    next: Read `Environment` in `kubectl describe pods`. Is the variable a fixed value, or a reference?
+    next: Read `Environment` in `kubectl describe pods`. Where does the variable get its value?
   password:
     expected: a new Pod follows a change to DB_PASSWORD in the Secret
     happened: A test changed the Secret, but a new Pod did not get the new password.
-    next: Read `Environment` in `kubectl describe pods`. Is the variable a fixed value, or a reference?
+    next: Read `Environment` in `kubectl describe pods`. Where does the variable get its value?
   stuck:
     expected: a new Pod that starts
     happened: The new Pod cannot start, because of the error `{found}`.

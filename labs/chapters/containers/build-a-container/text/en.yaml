@@ -84,9 +84,9 @@ messages:
     next: Look at the list that `ps` printed. Where does `ps` get it from, and is that still the node's?
   built/interfaces:
     expected: none of the node's interfaces
-    observed: eth0 is listed
+    observed: an interface of the node is listed
     happened: Your command could still see the node's interfaces.
-    next: The processes are hidden, but look at what `ip link` printed. Which namespace covers that?
+    next: Look at what `ip link` printed. In which network namespace did that part of your command run?
 hints:
   - Each option, such as `--net`, `--pid --fork` or `--mount`, isolates one kind of resource and leaves the rest visible.
   - "`--pid --fork` leaves the old /proc in place, and `--mount` starts with a copy of the node's mounts, so neither hides anything here."

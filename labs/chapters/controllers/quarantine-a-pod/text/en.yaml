@@ -16,7 +16,7 @@ messages:
     expected: no owner for the Pod with `/tmp/dump`
     observed: that Pod still has an owner
     happened: The Pod with `/tmp/dump` still matches its owner's selector.
-    next: Extra labels do not prevent a match. Which labels does the selector require?
+    next: Compare that Pod's labels with the ReplicaSet's selector. Does it still match?
   released/lost:
     expected: a running Pod with `/tmp/dump`
     observed: no Pod has that file
@@ -35,7 +35,7 @@ messages:
   serving:
     expected: 3 ready Pods in the ReplicaSet
     happened: The ReplicaSet no longer has three ready Pods.
-    next: Leave the replica count at 3, so that the controller replaces the released Pod.
+    next: Compare the DESIRED and READY columns of `kubectl get replicasets` with the task.
 facts:
   dump: The Pod that has `/tmp/dump` is the faulty one.
 hints:

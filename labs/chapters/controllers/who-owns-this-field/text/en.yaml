@@ -95,7 +95,7 @@ messages:
     happened: The autoscaler set {wanted} replicas, but `web` ended up with {replicas}.
     next: Run `kubectl get deployment web -o yaml --show-managed-fields` after your apply. Who owns `replicas` now?
   image-kept:
-    expected: the image web-app:2.0, as set by release-bot
+    expected: the image workbook.example/web-app:2.0, as set by release-bot
     observed: "{image}"
     happened: "`web` no longer runs the image that the release bot set."
     next: Compare the image in `web.yaml` with `kubectl get deployment web -o wide`.

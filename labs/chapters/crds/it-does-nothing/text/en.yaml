@@ -40,6 +40,16 @@ checks:
     title: The operator pauses between passes, and does not flood the API server
     proves: It pauses between passes.
 messages:
+  creates/none:
+    expected: a Deployment for the Website blog
+    observed: there is no Deployment
+    happened: "`blog` got no Deployment."
+    next: Run `timeout 60 node operator.ts`, and read any error.
+  cleans-up/none:
+    expected: a Deployment that is deleted with its Website
+    observed: no Deployment was ever created
+    happened: "`blog` never had a Deployment to delete."
+    next: Run `timeout 60 node operator.ts`, and read any error.
   reports/zero:
     expected: "status.ready: 0 for a new Website without Pods"
     observed: it was not written

@@ -94,7 +94,7 @@ messages:
     expected: the object good with spec.size 3
     observed: it was not stored with that size
     happened: The object `good` was not stored with its size.
-    next: The schema must list spec, and size within it.
+    next: Apply `good.yaml`, and compare any error and the stored object with your schema.
   refuses:
     expected: an error for the size “many”
     observed: no validation error

@@ -30,7 +30,7 @@ messages:
   restored/server:
     expected: hello-app responds in the Pods of checkout
     happened: The version is right, but the application did not respond.
-    next: Remove any `command` or `args` from the container, so that the image starts the application.
+    next: Check `kubectl get pods`, then `describe` a Pod to see its state and what its container runs.
   restored/ready:
     expected: a finished rollout
     happened: The version is right, but its rollout did not finish.

@@ -31,13 +31,13 @@ messages:
     happened: The Deployment `shop` no longer exists.
     next: Undo the command that deleted it, or start over.
   updated/image:
-    expected: hello-app:2.0 in the Pod template of shop
+    expected: gcr.io/google-samples/hello-app:2.0 in the Pod template of shop
     happened: The Pod template of `shop` names {found}.
-    next: "`kubectl set image` takes `CONTAINER=IMAGE`. `kubectl get deployments -o wide` shows both."
+    next: Compare the IMAGES column of `kubectl get deployments -o wide` with the full image name in the task.
   updated/server:
     expected: hello-app responds in the Pods of shop
     happened: The version is right, but the application did not respond.
-    next: Remove any `command` or `args` from the container, so that the image starts the application.
+    next: Check `kubectl get pods`, then `describe` a Pod to see its state and what its container runs.
   updated/ready:
     expected: a finished rollout
     happened: The version is right, but its rollout did not finish.

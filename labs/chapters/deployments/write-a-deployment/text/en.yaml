@@ -28,7 +28,7 @@ messages:
   replicas/server:
     expected: hello-app responds in the Pods of api
     happened: The Pods of `api` started, but the application did not respond.
-    next: Remove any `command` or `args` from the container, so that the image starts the application.
+    next: Check `kubectl get pods`, then `describe` a Pod to see its state and what its container runs.
   replicas/ready:
     expected: four ready Pods
     happened: Not all four Pods of `api` became ready.
@@ -36,11 +36,11 @@ messages:
   labels/app:
     expected: the label app=api in the Pod template of api
     happened: No Pod of `api` gets the label `app=api`.
-    next: The file has two `metadata` sections. Which one describes the Pods?
+    next: Compare the labels under `template` in your file with the task.
   labels/tier:
     expected: the label tier=backend in the Pod template
     happened: The Pods have `app=api`, but not `tier=backend`.
-    next: The file has two `metadata` sections. Which one describes the Pods?
+    next: Compare the labels under `template` in your file with the task.
   labels/value:
     expected: the labels app=api and tier=backend in the Pod template
     happened: The template gives the Pods the label `{found}`.

@@ -72,12 +72,12 @@ messages:
     expected: an address for {name}
     observed: the lookup returns no address
     happened: "{name} no longer resolves."
-    next: The cluster's zone is no longer served. Keep the `kubernetes` plugin in the `.:53` block, and check the file's braces.
+    next: Look for errors in the log of CoreDNS, and compare the `.:53` block with the starting file.
   internet:
     expected: an address for {name}
     observed: the lookup returns no address
     happened: "{name} no longer resolves."
-    next: Other names no longer reach the original upstream. Keep `forward . /etc/resolv.conf` in the `.:53` block.
+    next: Look for errors in the log of CoreDNS, and compare the `.:53` block with the starting file.
 phrases:
   goes-to: "{name} goes to {servers}"
 hints:

@@ -25,7 +25,7 @@ messages:
   translated:
     expected: every internet server to see 203.0.113.11
     happened: "A call to the internet went wrong: {found}."
-    next: Compare your chain with `ssh worker-2 iptables -t nat -S IP-MASQ-AGENT`.
+    next: Follow a packet for that server through `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`. Which rule matches it first, if any?
   translated/private:
     expected: private servers outside the office to see 192.168.64.3
     happened: "A private server outside the office did not see the node's address: {found}."

@@ -21,7 +21,7 @@ messages:
   reserved/reply:
     expected: "`payments` to get a reply from the bank"
     happened: No reply from the bank reached `payments`.
-    next: The gateway asks for the reply's destination with ARP. Which machine would answer?
+    next: Follow the bank's reply. Does a node answer the gateway's ARP request for its destination, and pass it on to the Pod?
   reserved:
     expected: the bank to see 192.168.64.50
     happened: The bank does not see `payments` as 192.168.64.50.

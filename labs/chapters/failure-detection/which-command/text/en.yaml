@@ -67,7 +67,7 @@ messages:
     expected: a ConfigMap can be created
     observed: "refused: {found}"
     happened: The cluster refuses a new ConfigMap.
-    next: Run `etcdctl alarm list` and `etcdctl endpoint status -w table`. What fills the database, when there are so few objects?
+    next: Run `etcdctl alarm list` and `etcdctl endpoint status -w table`. Is an alarm active, and how large is the database?
   only-disarmed:
     expected: a ConfigMap can be created
     observed: "refused: {found}"

@@ -22,11 +22,11 @@ messages:
     expected: frontend runs the version of nginx that the task names
     observed: that version is not running
     happened: No Pod named `frontend` runs the same image as `reports`.
-    next: Read the events at the end of `kubectl describe pod frontend`, and describe `reports` too.
+    next: Compare `Image` in `kubectl describe pod frontend` and `kubectl describe pod reports`, character by character.
   frontend/server:
     expected: nginx responds inside frontend
     happened: "`frontend` has the right image, but served no welcome page."
-    next: Remove any `command` from the container, so that the image starts nginx.
+    next: Read the container's state and any command in `kubectl describe pod frontend`.
   frontend/pull:
     expected: nginx responds inside frontend
     observed: its image is not on the node

@@ -23,7 +23,7 @@ messages:
   running/server:
     expected: Redis responds inside the Pod
     happened: "`cache` has the right image, but Redis did not respond."
-    next: Check `kubectl get pods -n shop`. The container needs no `command`, because the image starts Redis itself.
+    next: Read the container's state and any command in `kubectl describe pod cache -n shop`.
   running/pull:
     expected: Redis responds inside the Pod
     observed: its image is not on the node

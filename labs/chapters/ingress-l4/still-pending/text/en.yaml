@@ -58,7 +58,7 @@ messages:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
     happened: A Service was deleted, and this application still lacks a working load balancer.
-    next: Recreating helps only if you also remove the cause. Once the Service exists, read its events and spec.
+    next: Read the events and the spec of the Service as it is now. They may show another cause than before.
 phrases:
   other-service: a response through another Service
 facts:

@@ -17,7 +17,7 @@ messages:
   blocked:
     expected: "`crawler` to stay blocked after a sync and a new endpoint"
     happened: After a sync and a new endpoint, `crawler` reaches `search`.
-    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, does the packet meet it before or after DNAT?
+    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is there, does the packet reach it, and with which addresses?
   open/clients:
     expected: the other Pods to reach `search`
     happened: Other Pods are now cut off from `search`.

@@ -88,7 +88,7 @@ messages:
     expected: legacy does not run
     observed: it is still running
     happened: "`kubectl delete` removed only the mirror Pod, which does not stop a static Pod."
-    next: Compare the age of legacy in `kubectl get pods` and in `ssh worker-1 crictl ps`. What did you delete?
+    next: Run `ssh worker-1 ls /etc/kubernetes/manifests`. Where does the kubelet get legacy from, and what did you delete?
   alone/other-pod:
     expected: the static Pod web, with the image from web.yaml
     observed: "{images}"

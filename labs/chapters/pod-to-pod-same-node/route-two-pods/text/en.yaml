@@ -29,7 +29,7 @@ messages:
   pods/gateway:
     expected: a default route through 169.254.1.1
     happened: A namespace has no default route through 169.254.1.1.
-    next: The kernel accepts only a gateway that is on a link. `ip route add 169.254.1.1 dev eth0` puts it there.
+    next: Read `ip route` in both namespaces. If the kernel refused the gateway, `ip route add 169.254.1.1 dev eth0` puts it on a link.
   routed:
     expected: a reply through the node
     happened: The ping gets no reply through the node.

@@ -32,7 +32,7 @@ messages:
   node:
     expected: the page of `web` for a request from `worker-1`
     happened: "`worker-1` gets no page from 10.200.0.10:8080."
-    next: Which hook do a node's own packets pass, instead of the one for arriving packets?
+    next: Which hook do a node's own packets pass? Check that a rule there rewrites this request to the Pod's address and port.
   only:
     expected: only 10.200.0.10:8080 to be redirected
     happened: "Other traffic is redirected too: {found}."

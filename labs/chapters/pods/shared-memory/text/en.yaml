@@ -23,6 +23,11 @@ checks:
     title: Both containers keep their names and commands
     proves: The programs needed no change.
 messages:
+  queue/init:
+    expected: recorder and encoder run at the same time
+    observed: "{found} is an init container"
+    happened: "`{found}` is an init container, so the other containers wait for it to exit."
+    next: Read the STATUS column of `kubectl get pods`. Which list holds containers that run together?
   segments:
     expected: "{expected}"
     observed: you answered {answered}
@@ -30,7 +35,7 @@ messages:
   queue:
     expected: "`found the queue` in the log of the container encoder, in the Pod camera"
     happened: "`encoder` did not find the queue in the Pod `camera`."
-    next: Compare `readlink /proc/self/ns/ipc` in both containers. Which containers get the same IPC namespace?
+    next: Run `kubectl get pods`. Are both containers running, and do they share an IPC namespace?
   memory:
     expected: encoder lists a new segment that recorder creates
     happened: "`encoder` did not see a new segment from `recorder`."

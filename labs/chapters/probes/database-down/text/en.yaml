@@ -57,7 +57,7 @@ messages:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage"
     happened: The kubelet killed a container {afterSeconds} s into the outage.
-    next: Which path does the liveness probe test, and could a restart repair that?
+    next: Read the `Unhealthy` events. Which probe failed, and could a restart repair the cause?
   timeout-only:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage, with timeoutSeconds {timeoutSeconds}"

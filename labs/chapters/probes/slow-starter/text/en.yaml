@@ -41,7 +41,7 @@ messages:
     expected: no kill during a start that takes {needsSeconds} s
     observed: the {probe} probe killed the container after {afterSeconds} s
     happened: The container needed {needsSeconds} s to start, and was killed after {afterSeconds} s.
-    next: Which kind of probe waits for a start?
+    next: Read the `Unhealthy` events. Why did that probe fail, and should it have been running yet?
   startup-once:
     expected: a start of {needsSeconds} s survives
     observed: killed after {afterSeconds} s, at the first failed startup probe
@@ -61,7 +61,7 @@ messages:
     expected: a new container within 30 s of the hang
     observed: "{observedSeconds}"
     happened: No new container was running 30 s after the hang.
-    next: Add up the liveness probe's `periodSeconds` × `failureThreshold`, its `timeoutSeconds` and the grace period.
+    next: Does the liveness probe fail after the hang? If it does, add up its `periodSeconds` × `failureThreshold`, its `timeoutSeconds` and the grace period.
   delay-leaves-gap:
     expected: a hung container is replaced within 30 s, even after a fast start
     observed: the application can be up at {startSeconds} s and hang at {hangSeconds} s, but liveness begins at {delaySeconds} s
@@ -96,7 +96,7 @@ messages:
     expected: a ready endpoint within 30 s after the app listens
     observed: "{observedSeconds}"
     happened: The application had listened for 30 s, and its Pod was still not ready.
-    next: Readiness waits for the next successful probe. Check each probe's delay and period.
+    next: Look for failed probes in the Pod's events, and check each probe's delay and period.
   same-app:
     expected: Deployment app with its image, arguments and environment, and Service app
     observed: "{what}"

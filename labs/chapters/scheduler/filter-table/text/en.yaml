@@ -338,7 +338,7 @@ messages:
     expected: the Pod still runs on node-e when node-b is cordoned
     observed: its replacement went to {nodes}
     happened: With `node-b` cordoned, the Pod did not return to `node-e`.
-    next: Remove the rule that requires `node-b`, and keep the toleration.
+    next: Which of your placement rules keeps the Pod off `node-e`, or lets it onto a cordoned node?
 story:
   close-e: node-b and node-e are cordoned
   delete: the Pod is deleted

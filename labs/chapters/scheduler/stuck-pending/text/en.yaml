@@ -110,7 +110,7 @@ messages:
     expected: the Pod is Running
     observed: "{what}"
     happened: "`ledger` is not running."
-    next: Compare ledger's node selector with the node affinity in `kubectl describe pv`.
+    next: Read its events. Compare the nodes that it may use with the node affinity in `kubectl describe pv`.
   exporter:
     expected: the Pod is Running
     observed: "{what}"

@@ -29,7 +29,7 @@ messages:
   connects:
     expected: "the log line `cache: ok, queue: ok`"
     happened: "`worker` started, but did not report both connections as `ok`."
-    next: Read `kubectl logs deployment/worker` to see which connection fails, and check that Service's namespace with `kubectl get services -A`.
+    next: Read `kubectl logs deployment/worker` to see which connection fails, and compare its host name with `kubectl get services -A`.
   follows:
     expected: both connections to work after the Services are recreated
     happened: After the Services got new cluster IPs, `worker` no longer reached both.
