@@ -23,6 +23,9 @@ const SERVER = "control-plane/kube-apiserver";
 const CLIENT = "laptop/client";
 const identity = { user: "kubernetes-admin", groups: ["system:masters"] };
 
+/** The recorded server, 1.34, has no such plugin, and these clusters have no nodes for it to ask. */
+const access = { plugins: { enabled: ["NodeRestriction"], disabled: ["PodResizeValidator"] } };
+
 /** The time at which every comparison takes place. */
 export const START: number = Date.UTC(2026, 10, 20, 12);
 
@@ -30,7 +33,7 @@ export const START: number = Date.UTC(2026, 10, 20, 12);
 export function freshCluster(): World {
   let world = emptyWorld(1, START);
   world = spawn(world, { address: "control-plane/etcd", program: "etcd", settings: {} }, programs);
-  world = spawn(world, { address: SERVER, program: "kube-apiserver", settings: {} }, programs);
+  world = spawn(world, { address: SERVER, program: "kube-apiserver", settings: { access } }, programs);
   world = spawn(world, { address: CLIENT, program: "ear", settings: {} }, programs);
   world = advanceUntil(world, 100, programs);
   const account = { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } };

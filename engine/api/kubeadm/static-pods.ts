@@ -1,6 +1,6 @@
 // Generates the control plane's static Pod manifests. Follows kubeadm 1.34.3 `init phase control-plane all` and `init
 // phase etcd local`, with the image versions of 1.36.
-// Not modeled: annotations, certificate mounts outside the PKI directory.
+// Not modeled: HTTPS probes, certificate mounts outside the PKI directory.
 import { printYaml } from "../yaml/print.ts";
 import { type ClusterConfiguration, type ComponentExtras, type ExtraVolume, imageOf } from "./cluster-configuration.ts";
 
@@ -11,25 +11,11 @@ interface Component {
   /** One on each line, without the dashes; kubeadm sorts them. */
   readonly flags: string;
   readonly cpu: string;
-  /** Where the probes go, unless the flags say otherwise. */
-  readonly endpoint: (flag: FlagReader) => ProbeEndpoint;
-  /** The HTTP path of each probe. */
-  readonly probes: { readonly startup: string; readonly liveness: string; readonly readiness?: string };
+  readonly port: number;
+  /** The HTTP path of the liveness probe. */
+  readonly healthPath: string;
   /** The host directories and files to mount, by volume name. */
   readonly hostPaths: Readonly<Record<string, string>>;
-}
-
-type FlagReader = (name: string) => string | undefined;
-
-interface ProbeEndpoint {
-  readonly host: string;
-  readonly port: number;
-  readonly scheme: "HTTP" | "HTTPS";
-}
-
-/** An empty host stands for the Pod's address. Source: kubeadm, getProbeAddress. */
-function securePort(port: number): Component["endpoint"] {
-  return (flag) => ({ host: (flag("bind-address") ?? "").replace(/^(?:0\.0\.0\.0|::)$/, ""), port, scheme: "HTTPS" });
 }
 
 /** The name of the volume with a component's kubeconfig. */
@@ -59,12 +45,8 @@ snapshot-count=10000
 trusted-ca-file=${PKI}/etcd/ca.crt
 watch-progress-notify-interval=5s`,
     cpu: "100m",
-    endpoint: (flag) => {
-      const [, host = "127.0.0.1", port = "2381"] =
-        /^http:\/\/([^:,]+):(\d+)/.exec(flag("listen-metrics-urls") ?? "") ?? [];
-      return { host, port: Number(port), scheme: "HTTP" };
-    },
-    probes: { startup: "/readyz", liveness: "/livez", readiness: "/readyz" },
+    port: 2381,
+    healthPath: "/livez",
     hostPaths: { "etcd-data": dataDir, "etcd-certs": `${PKI}/etcd` },
   };
 }
@@ -101,8 +83,8 @@ service-cluster-ip-range=10.96.0.0/12
 tls-cert-file=${PKI}/apiserver.crt
 tls-private-key-file=${PKI}/apiserver.key`,
     cpu: "250m",
-    endpoint: () => ({ host: ip, port: 6443, scheme: "HTTPS" }),
-    probes: { startup: "/livez", liveness: "/livez", readiness: "/readyz" },
+    port: 6443,
+    healthPath: "/livez",
     hostPaths: { "k8s-certs": PKI },
   };
 }
@@ -128,8 +110,8 @@ service-account-private-key-file=${PKI}/sa.key
 service-cluster-ip-range=10.96.0.0/12
 use-service-account-credentials=true`,
   cpu: "200m",
-  endpoint: securePort(10_257),
-  probes: { startup: "/healthz", liveness: "/healthz" },
+  port: 10_257,
+  healthPath: "/healthz",
   hostPaths: { "k8s-certs": PKI, [KUBECONFIG]: "/etc/kubernetes/controller-manager.conf" },
 };
 
@@ -142,8 +124,8 @@ bind-address=127.0.0.1
 kubeconfig=/etc/kubernetes/scheduler.conf
 leader-elect=true`,
   cpu: "100m",
-  endpoint: securePort(10_259),
-  probes: { startup: "/livez", liveness: "/livez", readiness: "/readyz" },
+  port: 10_259,
+  healthPath: "/livez",
   hostPaths: { [KUBECONFIG]: "/etc/kubernetes/scheduler.conf" },
 };
 
@@ -175,7 +157,7 @@ export function staticPods(
 const CIDR_FLAGS = /\n(?:allocate-node-cidrs|cluster-cidr|service-cluster-ip-range)=.*/g;
 
 function podOf(
-  { name, flags, cpu, endpoint, probes, hostPaths }: Component,
+  { name, flags, cpu, port, healthPath, hostPaths }: Component,
   image: string,
   { extraArgs = [], extraVolumes = [] }: ComponentExtras,
 ): object {
@@ -184,7 +166,7 @@ function podOf(
     .split("\n")
     .filter((flag) => !extraArgs.some((extra) => flag.startsWith(`${extra.name}=`)));
   const allFlags = [...defaultFlags, ...extraArgs.map((extra) => `${extra.name}=${extra.value}`)];
-  const target = endpoint((key) => allFlags.findLast((flag) => flag.startsWith(`${key}=`))?.slice(key.length + 1));
+  const probe = { httpGet: { path: healthPath, port }, initialDelaySeconds: 10, periodSeconds: 10, timeoutSeconds: 15 };
   const volumes = volumesOf(hostPaths, extraVolumes);
   const mounts = volumes.map(({ mountPath, name: volume, readOnly }) => ({
     mountPath,
@@ -201,14 +183,10 @@ function podOf(
           command: [name, ...allFlags.map((flag) => `--${flag}`)],
           image,
           imagePullPolicy: "IfNotPresent",
-          livenessProbe: probeOf(target, probes.liveness, { failureThreshold: 8, ...PATIENT }),
+          livenessProbe: { failureThreshold: 8, ...probe },
           name,
-          ports: [{ containerPort: target.port, name: PROBE_PORT, protocol: "TCP" }],
-          ...(probes.readiness !== undefined && {
-            readinessProbe: probeOf(target, probes.readiness, { failureThreshold: 3, periodSeconds: 1 }),
-          }),
           resources: { requests: { cpu } },
-          startupProbe: probeOf(target, probes.startup, { failureThreshold: 24, ...PATIENT }),
+          startupProbe: { failureThreshold: 24, ...probe },
           volumeMounts: mounts,
         },
       ],
@@ -222,18 +200,6 @@ function podOf(
       })),
     },
   };
-}
-
-const PROBE_PORT = "probe-port";
-const PATIENT = { initialDelaySeconds: 10, periodSeconds: 10 };
-
-function probeOf(
-  { host, scheme }: ProbeEndpoint,
-  path: string,
-  { failureThreshold, ...timing }: { readonly failureThreshold: number; readonly periodSeconds: number },
-): object {
-  const httpGet = { ...(host !== "" && { host }), path, port: PROBE_PORT, scheme };
-  return { failureThreshold, httpGet, ...timing, timeoutSeconds: 15 };
 }
 
 /** An extra volume replaces an earlier one of the same name. */
