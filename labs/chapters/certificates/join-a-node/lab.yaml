@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 5
+version: 4
 seed: 144
 answer: commands
 claims: [001-64]
