@@ -655,9 +655,9 @@
   linted: df3juz
   text: TLS 中的加密和签名
 54.instead:
-  source: vnb5hd
-  linted: cxacfc
-  text: 握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与控制平面、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
+  source: 0k704k
+  linted: uogrfl
+  text: 握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与 API 服务器、etcd、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
 55.area:
   source: 983sa2
   linted: mzfj76
@@ -871,9 +871,9 @@
   linted: shae81
   text: 监听地址对部分客户端的影响
 72.instead:
-  source: y02jyf
-  linted: hujo1a
-  text: '`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及探针都遵循 `--bind-address` 和 etcd 的监听 URL。笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。'
+  source: ml878a
+  linted: 9np07z
+  text: '`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及带有 `host: 127.0.0.1` 的探针遵循 `--bind-address` 和 etcd 的监听 URL。其他探针、笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。'
 73.area:
   source: 983sa2
   linted: mzfj76

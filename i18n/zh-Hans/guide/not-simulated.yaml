@@ -74,8 +74,8 @@ kubernetes-objects-and-kubectl:
     - **延迟的波动，以及实验中持续流量占用的 CPU 时间**。发给同一个 Pod 的相同请求耗时相同。实验中的持续流量在相同的 Pod 之间平均分配，不占用 CPU 时间，也不会传到其他层。统计 CPU 周期数时，假定程序的后台工作每次持续 5 毫秒。
     - **PromQL 和告警模板中较少用到的部分**。选择器、子查询、运算符、聚合和常用函数的行为与 Prometheus 3 一致。`@` 修饰符、对数、三角函数、`days_in_month`、`day_of_year`、`first_over_time`、时长表达式、原生直方图和实验性功能会被拒绝，查询结果也不附带警告。模板中可以使用 `$labels`、`$value`、`printf "%.2f"`、`humanize`、`humanize1024`、`humanizePercentage` 和 `humanizeDuration`。规则不能读取自己的结果，也不能读取同组中排在它后面的规则的结果。所有规则合计最多产生 5,000 个序列，记录三百万个样本。
 nodes-and-the-laptop:
-  source: m21oes
-  linted: ydku3a
+  source: 3hub89
+  linted: 9fs493
   text: |-
     ## 节点与笔记本电脑
 
@@ -87,7 +87,7 @@ nodes-and-the-laptop:
     - **用 `openssl` 生成真正保密的密钥、加密的密钥或椭圆曲线密钥**。`genrsa`、`req` 和 `x509 -req` 可以生成 RSA 密钥和证书，也支持 `-config` 和 `-extfile`；`rand` 可以输出 Base64 或十六进制。这些密钥和字节是可预测的，切勿在模拟器之外使用。
     - **大多数控制平面参数的效果**。参数未知、取值无效、文件缺失、端口错误、访问 etcd 的证书或服务端证书有误、kubeconfig 损坏，都会导致组件故障。`--controllers` 和监听地址有效，API 服务器中有关准入插件、鉴权模式、匿名访问、令牌文件、受众、令牌最长有效期、性能分析、密码套件、最低 TLS 版本（1.2 或 1.3）、审计日志和加密的参数也有效。除此之外，修改或删除任何参数都不起作用，例如 `--client-ca-file` 和调度器的 `--config`。保存清单时终端会给出提示，组件日志中也有说明。
     - **ABAC 和 Webhook 鉴权模式、`--authorization-config`、OIDC、JWT 和 webhook 认证器，以及大多数默认关闭的准入插件**。它们不起作用，你会看到同样的提示。AlwaysPullImages、DenyServiceExternalIPs、ImagePolicyWebhook 和 NodeRestriction 有效。只有 PodSecurity 和 ImagePolicyWebhook 会采用 `--admission-control-config-file` 中的设置。ImagePolicyWebhook 把后端的证书视为由集群的 CA 签发，不发送客户端证书，也不会重试。
-    - **TLS 中的加密和签名**。握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与控制平面、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
+    - **TLS 中的加密和签名**。握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与 API 服务器、etcd、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
     - **etcd 的数据文件，以及大多数内置资源类型的存储形式**。Secret 和 ConfigMap 是真实的 protobuf，自定义资源是真实的 JSON。其他资源类型以 JSON 显示，`etcdctl get` 会说明这一点。快照不是真实的数据库文件，但其中的值相同，只是没有它们的历史。etcd 数据目录中没有预写日志，只有一个不含任何值的占位文件，`grep` 会说明这一点。真实的文件暴露的内容和快照一样多。
     - **静态加密的真实加密算法和 `kms` 提供程序**。加密后的值带有真实的前缀，也需要对应的密钥才能读取，但前缀之后的字节不是 AES 或 secretbox 的密文。使用 `kms` 时，API 服务器会退出并说明原因。如果 API 服务器启动时缺少某个 Secret 的密钥，`/readyz` 会失败，但它的 Pod 仍然就绪，除非你给它加上就绪探针。
     - **审计 webhook、超过 4 MiB 的审计日志，以及部分审计事件**。更大的日志会丢掉较早的一半，并在第一行说明。把 `--audit-log-maxsize` 设得更小，日志就会轮转，最多保留十个备份。日志中没有 API 服务器自己的请求、探针、控制平面的领导者选举和 `Panic` 阶段，也没有关于延迟、准入 webhook 和准入策略的注解。控制器、插件和 Pod 中的 kubectl 显示为所在节点的地址。
@@ -105,7 +105,7 @@ nodes-and-the-laptop:
     - **内核日志和内核参数的大部分内容**。`sysctl -a` 会列出已模拟的网络参数，并说明其余参数没有列出。每发生一次 OOM 终止，`dmesg` 和 `journalctl -k` 会显示两行，其中进程的全部内存都算作常驻的匿名内存。
     - **在容器中用 `chroot` 和 `nsenter` 进入节点以外的位置**。以可写方式挂载节点根目录后可以使用 `chroot /host`；在启用了 `hostPID` 的特权 Pod 中可以使用 `nsenter -t 1 -m`。kubectl、kubeadm、etcdctl 和编辑器要通过 `ssh` 使用。特权容器能列出节点的部分设备，但不能读取或挂载它们。任何容器都不能向节点的守护进程发送信号。
     - **`/etc/hosts` 对部分客户端的影响**。`git`、`docker`、kubeadm、镜像拉取和集群组件不读取这个文件。其他网络工具会读取其中的 IPv4 地址。
-    - **监听地址对部分客户端的影响**。`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及探针都遵循 `--bind-address` 和 etcd 的监听 URL。笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。
+    - **监听地址对部分客户端的影响**。`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及带有 `host: 127.0.0.1` 的探针遵循 `--bind-address` 和 etcd 的监听 URL。其他探针、笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。
     - **Cluster Autoscaler 移除未就绪的节点**。它只会移除就绪的节点。
     - **Kubernetes 组件的日志和指标**。组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在 `metricsBindAddress` 指定的地址上提供 `/proxyMode`。kubelet、kube-proxy 和控制平面都没有真实的 `/metrics` 和性能分析数据。
     - **大多数 CoreDNS 插件和 kube-proxy 配置**。警告和 Pod 的日志会列出不起作用的项。`kubernetes`、`forward`、`cache`、`log`、`reload`、`loop`、内联的 `hosts` 以及精确匹配域名的 `rewrite name` 可以使用。CoreDNS 启动时如果缺少所需权限，会返回 `SERVFAIL`，但仍会变为 Ready。

@@ -65,6 +65,18 @@ const RELEASES: readonly Release[] = [
       },
     },
   },
+  {
+    engineVersion: "0.11.0",
+    overrides: {
+      "ip-classes": {
+        nodeIpam: { clusterCidr: "10.244.0.0/22", nodeMask: 24 },
+        outside: [
+          { name: "database", ip: "10.244.0.80", ports: [5432] },
+          { name: "second-database", ip: "10.245.0.80", ports: [5432] },
+        ],
+      },
+    },
+  },
 ];
 
 /** A chapter's cluster in a release, or undefined if it is the same today. */
