@@ -169,9 +169,8 @@ node-ports:
     - engine/node/os/connections/bound-addresses.ts
     - engine/node/os/connections/kubelet-access.ts
     - engine/node/os/connections/node-ports.ts
-    - engine/node/os/processes/secure-port.ts
     - engine/node/os/system/sockets.ts
-  preloadFor: ssh hostNetwork configz kubeadm
+  preloadFor: ssh hostNetwork configz
 confinement:
   modules:
     - engine/node/container-runtime/seccomp-profile.ts
