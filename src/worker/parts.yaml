@@ -127,6 +127,9 @@ shell:
     - engine/node/os/system/shell.ts
     - engine/node/os/shell/shell.ts
   preloadFor: ssh exec sh curl wget nc nslookup dig kubeadm
+sessions:
+  modules: [engine/clients/laptop/remote-session.ts]
+  preloadFor: ssh -it -ti attach
 tls-handshake:
   modules:
     [engine/node/os/connections/served-tls.ts, engine/api/x509/handshake.ts, engine/foundations/posix/web/s-client.ts]

@@ -1,7 +1,6 @@
 // `sudo -i` on the learner's machine, and `exit` from that shell or from a machine that was reached with ssh.
 import type { Invocation, ShellMemory } from "../library/command.ts";
-import { EXIT_COMMAND } from "./remote-session.ts";
-import { AS_ROOT, isLogin } from "./nested-shell.ts";
+import { AS_ROOT, EXIT_COMMAND, isLogin } from "./nested-shell.ts";
 
 export const ROOT_HOME = "/root";
 

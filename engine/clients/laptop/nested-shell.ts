@@ -3,6 +3,8 @@ import type { Inside } from "../library/command.ts";
 import { setsTrap } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
 
+export const EXIT_COMMAND: RegExp = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
+
 export const AS_ROOT: RegExp = /^(?:sudo +-[is]|(?:sudo +)?su(?: +-)?(?: +root)?)$/;
 const SHELL = /(?:^| +)((?:\/usr)?(?:\/bin\/)?(?:ba|a|da)?sh)(?: +(?:-[il]+|--login))*$/;
 /** Matches the part of a line before the shell's name: a command that enters a namespace or container, or nothing. */

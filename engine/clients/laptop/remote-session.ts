@@ -7,7 +7,7 @@ import { ADOPT, type LineOutput } from "../../foundations/posix/remote.ts";
 import type { Command, CommandAnswer, CommandAsk, Inside, ShellMemory } from "../library/command.ts";
 import { type OpenSession, splitSessionTrailer } from "../../foundations/formats/client-session.ts";
 import { afterTurn, clientCommand, turnArgument } from "./session-client.ts";
-import { nestedShell, outermost, scriptFor } from "./nested-shell.ts";
+import { EXIT_COMMAND, nestedShell, outermost, scriptFor } from "./nested-shell.ts";
 import {
   type AttachedLine,
   REPORT_STATE,
@@ -17,8 +17,6 @@ import {
 import { commandsToReplay, computedNamesIn, mayExit, setsTrap } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
 import { HISTORY_SEPARATOR, HISTORY_VARIABLE } from "../../foundations/posix/shell/built-ins/history.ts";
-
-export const EXIT_COMMAND: RegExp = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
 
 /** An answer records the pauses between its lines in this form, so such a line runs on the laptop and takes exactly its time. */
 const SLEEP_COMMAND = /^\s*sleep\s+\d+(?:\.\d+)?[smh]?\s*$/;
