@@ -43,6 +43,8 @@ test("the ranges and Pod addresses are those in the chapter's text", () => {
 
 test.each([
   ["the-top-route-wins", ["default: database replies", "10.244.0.0/24: no reply"]],
+  ["one-side-has-to-move", ["10.244.0.80: database replies", "10.244.0.0/24: no reply"]],
+  ["a-better-plan", ["overlaps, fits 4 nodes", "no overlap, fits 256 nodes"]],
   ["how-far-it-reaches", ["only the sender itself", "worker-2 replies", "database replies"]],
   ["three-errors", ["No route to host", "timed out", "Connection refused"]],
   ["a-service-takes-the-address", ["billing replies", "Service test-db replies"]],

@@ -15,7 +15,7 @@ import { specs } from "./play.ts";
 const THRESHOLDS = {
   "hook-waits-for-the-proxy": "3 s or more: No request fails",
   "grace-runs-out": "9 s or more: All orders saved",
-  "free-bits": "/26 or more: Sent to the gateway",
+  "free-bits": "/26 or more: Left to the gateway",
 };
 
 const cards = new Map([...specs].flatMap(([id, spec]) => (spec.handle === undefined ? [] : [[id, cardOf(spec)]])));
@@ -29,10 +29,18 @@ test.each([
   ["hook-waits-for-the-proxy", [3, 4, 5]],
   ["grace-runs-out", [9, 10, 11]],
   ["free-bits", [26, 27, 28, 29]],
-])("%s ends well at %j, as its chapter says", (id, values) => {
+])("%s does not fail at %j, as its chapter says", (id, values) => {
   const card = cards.get(id)!;
   const { stops } = handleOf(card, { snapshot: card.first, hasActed: false })!;
-  expect(stops.filter(({ tone }) => tone === "good").map(({ value }) => value)).toEqual(values);
+  expect(stops.filter(({ tone }) => tone !== "bad").map(({ value }) => value)).toEqual(values);
+});
+
+test("more requests fail with each second that kube-proxy lags", () => {
+  const runs = runsOf("signal-wins-the-race");
+  expect(runs.map(({ pictures }) => Math.round((pictures[0] as LanesPicture).exit!.reroutedAt / 1000))).toEqual([
+    1, 2, 3,
+  ]);
+  expect(runs.map(({ values }) => values["lost"])).toEqual([6, 14, 19]);
 });
 
 test("a longer prefix in the Pod only moves the loss to its node", () => {
@@ -83,7 +91,7 @@ describe.each([...cards])("%s", (id, card) => {
       const markup = await new Response((await prerender(createElement(Drawing, props))).prelude).text();
       expect(markup.match(/aria-valuenow="\d+"/g)).toEqual([`aria-valuenow="${snapshot.values[spec.handle]}"`]);
       expect(markup).toContain(`>${handle.result.text}<`);
-      expect(markup).toContain(`>${THRESHOLDS[id]}<`);
+      expect(/>([^<]* or more: [^<]*)</.exec(markup)?.[1]).toBe(THRESHOLDS[id]);
       expect(markup.includes(">drag<")).toBe(!hasActed);
       expect(markup).not.toContain("NaN");
     }

@@ -131,7 +131,7 @@ test("a handle's outcome follows the mouse and the keyboard @ci", async ({ page 
   await reach(figure);
   const [handle, verdict] = [figure.getByRole("slider"), figure.getByRole("status")];
   await expect(handle).toHaveCount(1);
-  await expect(verdict).toHaveText("19 requests fail");
+  await expect(verdict).toHaveText("No request fails");
 
   const xOf = async (label: string): Promise<number> => {
     const { x, width } = (await figure.getByText(label, { exact: true }).boundingBox())!;

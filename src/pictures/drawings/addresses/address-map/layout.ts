@@ -77,7 +77,7 @@ function chooseTiers(map: AddressMap, height: number): Tiers {
   const groups = scene.kind === "cable" && scene.groups.length > 0 ? TIERS.groups : undefined;
   const { plan, reaches } = choosePlanOrReaches(map);
   const room = height - heightMinOf(scene) - heightOf(bits) - heightOf(groups) - heightOf(plan);
-  const hasTable = map.ranges.some(({ kind }) => kind === "entry");
+  const hasTable = isPlanOnRuler(map) || map.ranges.some(({ kind }) => kind === "entry");
   const zoom = hasZoom ? (hasTable ? TIERS.table : chooseZoomTier({ bits, plan }, room)) : undefined;
   const omitsClasses =
     (hasZoom && bits !== undefined) ||
@@ -92,6 +92,11 @@ function choosePlanOrReaches({ earlier, plan, goals, scene, zoom }: AddressMap):
   if (earlier === undefined)
     return { plan: plan && (goals.length > 0 ? TIERS.planWithGoals : TIERS.plan), reaches: undefined };
   return { plan: undefined, reaches: scene.kind === "cable" && zoom.length === 0 ? TIERS.reaches : undefined };
+}
+
+/** In a figure with steps, a plan has no row of its own, and its ranges have their names on the ruler. */
+export function isPlanOnRuler({ plan, earlier }: AddressMap): boolean {
+  return plan !== undefined && earlier !== undefined;
 }
 
 /** The magnified blocks have a caption if it fits and no bits follow. Above bits or a plan, they can do without it. */

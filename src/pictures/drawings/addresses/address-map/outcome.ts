@@ -1,12 +1,19 @@
-// What the call in a step of a figure has shown, in a few words.
+// What a step of a figure has shown, in a few words.
 import { addressMapText } from "../../../text/address-map.ts";
 import type { ListedStep } from "../../kit/canvas/step-list.tsx";
-import type { AddressMap, Cable } from "./model.ts";
+import { overlapsAnother } from "./addresses.ts";
+import { type AddressMap, type Cable, isCramped } from "./model.ts";
 
 type Outcome = Omit<ListedStep, "label">;
 
-export function outcomeOf({ scene, ranges }: AddressMap): Outcome {
+export function outcomeOf({ scene, ranges, plan }: AddressMap): Outcome {
   if (scene.kind !== "cable") return { outcome: "" };
+  if (plan !== undefined) {
+    const nodes = plan.count.toLocaleString("en");
+    const overlaps = ranges.some((range) => overlapsAnother(range, ranges));
+    const outcome = addressMapText[overlaps ? "outcome.overlap" : "outcome.apart"]({ nodes });
+    return { outcome, isGood: !overlaps && !isCramped(scene) };
+  }
   const call = outcomeOfCall(scene) ?? { outcome: "" };
   const hasTable = ranges.some(({ kind }) => kind === "entry");
   return hasTable

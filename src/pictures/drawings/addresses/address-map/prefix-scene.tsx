@@ -176,7 +176,7 @@ function Bits({ y, name, address, own, prefixLength, xOfBit, sizes }: BitsProps)
             width={right - left - CELL.gap}
             height={CELL.height}
             rx={5}
-            fill={differs ? INK.good : isPrefix ? TINT : "var(--sunken)"}
+            fill={differs ? INK.wait : isPrefix ? TINT : "var(--sunken)"}
           />
           <Label x={(left + right) / 2} y={middle + 1} font="code" ink={differs ? INK.paper : INK.plain}>
             {text}

@@ -6,7 +6,7 @@ import { widthOf } from "../../kit/layout/fit.ts";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import { ALL_ADDRESSES, classAt, CLASSES, includes, isRoute, octetsOf, overlapsAnother } from "./addresses.ts";
-import { type PlacedBlock, placeEntries, xOf } from "./layout.ts";
+import { isPlanOnRuler, type PlacedBlock, placeEntries, xOf } from "./layout.ts";
 import type { AddressMap, Range } from "./model.ts";
 
 /** Distances below a bar. */
@@ -111,15 +111,16 @@ export function Ruler({ block, map }: { readonly block: PlacedBlock; readonly ma
   const labelAt = (position: number): string =>
     octets === 4 ? String(position % 256) : octetsOf(position).slice(0, octets).join(".");
   const room = width / (widthOf(labelAt(first + size - 1), "code") + TICK_GAP);
-  const ticks = clamp(2 ** Math.floor(Math.log2(room)), 2, cells);
+  const ticks = clamp(2 ** Math.floor(Math.log2(room)), 2, isPlanOnRuler(map) ? 2 : cells);
   const lines = Array.from({ length: cells - 1 }, (_, index) => `M${x + ((index + 1) * width) / cells} ${y}v${height}`);
   return (
     <>
       <rect className="sheet-tray" x={x} y={y} width={width} height={height} rx={4} />
       <path d={lines.join("")} stroke="var(--line)" />
-      {ranges.map(
-        (range, index) => range.kind !== "entry" && <RangeBar key={index} block={block} range={range} map={map} />,
-      )}
+      {ranges.map((range, index) => {
+        const Bar = isPlanOnRuler(map) && range.kind !== "taken" ? PlannedBar : RangeBar;
+        return range.kind !== "entry" && <Bar key={index} block={block} range={range} map={map} />;
+      })}
       {placeEntries(block, ranges).map((entry) => (
         <Entry key={entry.name} {...entry} block={block} />
       ))}
@@ -240,6 +241,22 @@ function RangeBar({ block, range, map: { ranges, plan } }: RangeProps): ReactNod
         />
       )}
     </>
+  );
+}
+
+/** It keeps its own color where it overlaps, so that it stands out from the network below it. */
+function PlannedBar({ block, range }: RangeProps): ReactNode {
+  const x = xOf(block, range.first);
+  const width = xOf(block, range.first + range.size) - x;
+  if (width === 0) return null;
+  const height = block.height / 2;
+  const name = nameOf(range);
+  const cidr = `${octetsOf(range.first).join(".")}/${32 - Math.log2(range.size)}`;
+  return (
+    <g color={inkOfKind(range)}>
+      <rect className="sheet-tint" x={x} y={block.y} width={width} height={height} rx={4} stroke="currentColor" />
+      <Text x={x + width / 2} y={block.y + height / 2} text={[`${name} ${cidr}`, name]} room={width} font="bold" />
+    </g>
   );
 }
 

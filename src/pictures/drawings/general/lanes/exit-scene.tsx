@@ -1,5 +1,5 @@
 // A deleted Pod's time is a ledge. Requests and orders rest on it, and those beyond its end fall to the floor.
-// The handle moves SIGTERM, or with orders the end of the grace period.
+// The handle moves SIGTERM, with orders the end of the grace period, or with the option `drag` the end of kube-proxy's lag.
 import type { ReactNode } from "react";
 import { formatPhrase, timeLanesText } from "../../../text/time-lanes.ts";
 import type { Point } from "../../../views/geometry.ts";
@@ -20,10 +20,15 @@ const RAIL_LIFT = 52;
 const FLOOR_LIFT = 98;
 /** The ledge lies at this share of the way from the band to the floor. */
 const LEDGE_SHARE = 0.5;
-const WIDE = { left: 70, right: 64, pod: 26, face: 14, columnMillis: 250, order: 1.15 };
+const WIDE = { left: 70, right: 64, pod: 26, face: 12.5, columnMillis: 250, order: 1.15 };
 const PHONE = { left: 58, right: 58, pod: 20, face: 9.5, columnMillis: 500, order: 0.66 };
 const ORDER_HALF_HEIGHT = 19;
 const LEAVE = "var(--leave)";
+
+interface Options {
+  readonly drag?: string;
+  readonly axisSeconds?: number;
+}
 
 interface Stage {
   readonly xOf: (millis: number) => number;
@@ -32,23 +37,25 @@ interface Stage {
   readonly sizes: typeof WIDE;
 }
 
-export function ExitScene(props: HandleProps<ExitPicture>): ReactNode {
-  const { data, size, handle } = props;
+export function ExitScene(props: HandleProps<ExitPicture> & { readonly options: Options }): ReactNode {
+  const { data, size, handle, options } = props;
   const { isKilled, reroutedAt, sigtermAt, orders } = data;
   const hasOrders = orders.length > 0;
   const sizes = size.width < NARROW ? PHONE : WIDE;
-  const end = 1000 * Math.max(...handle.stops.map(({ value }) => value));
+  const end = 1000 * (options.axisSeconds ?? Math.max(...handle.stops.map(({ value }) => value)));
   const xOf = (millis: number): number => sizes.left + ((size.width - sizes.left - sizes.right) * millis) / end;
   const floor = size.height - FLOOR_LIFT;
   const ledge = BAND_Y + (floor - BAND_Y) * LEDGE_SHARE;
   const stage: Stage = { xOf, ledge, floor, sizes };
   const seconds = Number(props.snapshot.values[handle.name]);
+  const dragsLag = options.drag !== undefined;
+  const signal = hasOrders ? "SIGKILL" : "SIGTERM";
   const rail = {
     y: size.height - RAIL_LIFT,
     xOf: (value: number) => xOf(1000 * value),
     origin: 0,
-    text: hasOrders ? "SIGKILL" : "SIGTERM",
-    stemTo: hasOrders ? BAND_Y : ledge,
+    text: dragsLag ? "kube-proxy" : signal,
+    stemTo: hasOrders || dragsLag ? BAND_Y : ledge,
   };
   const isBad = handle.result.tone === "bad";
   const mood = isBad ? "angry" : "happy";
@@ -76,6 +83,11 @@ export function ExitScene(props: HandleProps<ExitPicture>): ReactNode {
       <Requests {...stage} {...data} />
       {hasOrders && (
         <Label x={xOf(sigtermAt)} y={ledge + BAR_HEIGHT + 11} ink={INK.quiet}>
+          SIGTERM
+        </Label>
+      )}
+      {dragsLag && (
+        <Label x={xOf(sigtermAt) - 6} y={ledge - sizes.pod} anchor="end" ink={INK.quiet}>
           SIGTERM
         </Label>
       )}

@@ -41,7 +41,7 @@ interface RailProps extends HandleProps<unknown> {
 /** The canvas of a drawing, with the handle on top of it. */
 export function HandleSheet({ children, ...props }: RailProps & { readonly children: ReactNode }): ReactNode {
   return (
-    <div data-touched={props.handle.isTouched ? "" : undefined}>
+    <div className="handle-sheet" data-touched={props.handle.isTouched ? "" : undefined}>
       <Svg className="drawing-sheet" {...props.size} controls={<HandleRail {...props} />} aria-hidden>
         {children}
       </Svg>
@@ -70,7 +70,7 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
             <circle r={RAIL.reach} fill="transparent" />
             <circle
               r={RAIL.stopRadius}
-              fill={tone === "good" ? INK.good : INK.paper}
+              fill={tone === "bad" ? INK.paper : INK[tone]}
               stroke={INK[tone]}
               strokeWidth={2}
             />
@@ -128,11 +128,12 @@ function Scale({ rail, slider: { min, max, step }, ...props }: RailProps & { rea
   );
 }
 
-/** If all stops from some value on end well, a bracket says so, for readers who leave the handle alone. */
+/** If all stops from some value on have a better result, a bracket says so, for readers who leave the handle alone. */
 function Threshold({ rail: { y, xOf }, ...props }: RailProps): ReactNode {
   const { stops } = props.handle;
-  const good = stops.slice(stops.findLastIndex(({ tone }) => tone !== "good") + 1);
-  const [first, last] = [good[0], good.at(-1)];
+  const { tone = "wait" } = stops.at(-1) ?? {};
+  const better = tone === "bad" ? [] : stops.slice(stops.findLastIndex((stop) => stop.tone !== tone) + 1);
+  const [first, last] = [better[0], better.at(-1)];
   if (first === undefined || last === undefined) return null;
   const [left, right] = [xOf(first.value), xOf(last.value)];
   const text = exploreText.threshold({ value: textOf(props, first.value), result: first.text });
@@ -140,14 +141,14 @@ function Threshold({ rail: { y, xOf }, ...props }: RailProps): ReactNode {
   const { drop, hook, labelDrop, overhang } = THRESHOLD;
   return (
     <>
-      <path d={`M${left} ${y}H${right}`} stroke={INK.good} strokeWidth={RAIL.width} />
+      <path d={`M${left} ${y}H${right}`} stroke={INK[tone]} strokeWidth={RAIL.width} />
       <path
         d={`M${left - overhang} ${y + drop - hook}v${hook}H${right + overhang}v${-hook}`}
         fill="none"
-        stroke={INK.good}
+        stroke={INK[tone]}
         strokeWidth={1.5}
       />
-      <Label x={x} y={y + labelDrop} font="bold" ink={INK.good}>
+      <Label x={x} y={y + labelDrop} font="bold" ink={INK[tone]}>
         {text}
       </Label>
     </>
