@@ -1,8 +1,6 @@
 // A slip that is hard to see in a teacher's file is named, with its line.
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { desk } from "../../test/cli/desk.ts";
-
-vi.mock(import("./threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 
 test.each([
   ["after a key", /^checks:\n(.*?): /m, "checks:\n$1:\u00a0"],

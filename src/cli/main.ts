@@ -5,15 +5,12 @@ import { launcherInvocation, NOT_CARRIED } from "./launcher.ts";
 import { printable } from "./output/printable.ts";
 import { reportError } from "./output/report-error.ts";
 import { cliText, repositoryText } from "./text.ts";
-import { startEarly } from "./threads/start-thread.ts";
+import { processPool } from "./threads/start-thread.ts";
 import { type CliCommand, EXIT, type Terminal } from "./terminal.ts";
 
 /** Each command is loaded when it is called, so that `workbook list` does not wait for what `serve` needs. */
 const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
-  play: async () => {
-    startEarly();
-    return (await import("./commands/play.ts")).play;
-  },
+  play: async () => (await import("./commands/play.ts")).play,
   list: async () => (await import("./commands/list.ts")).list,
   read: async () => (await import("./commands/read.ts")).read,
   new: async () => (await import("./commands/new.ts")).newLab,
@@ -24,10 +21,7 @@ const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
   checkpoint: async () => (await import("./commands/checkpoint.ts")).checkpoint,
   exam: async () => (await import("./commands/exam.ts")).exam,
   ci: async () => (await import("./commands/ci.ts")).ci,
-  grade: async () => {
-    startEarly();
-    return (await import("./commands/grade.ts")).grade;
-  },
+  grade: async () => (await import("./commands/grade.ts")).grade,
   incident: async () => (await import("./commands/incident.ts")).incident,
   drill: async () => (await import("./commands/drill.ts")).drill,
   lock: async () => (await import("./commands/lock.ts")).lock,
@@ -40,6 +34,9 @@ const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
   replay: async () => (await import("./commands/replay.ts")).replay,
   version: async () => (await import("./version.ts")).version,
 };
+
+/** These need a thread at once, which loads the engine while the command itself loads. */
+const START_A_THREAD: ReadonlySet<string> = new Set(["play", "grade"]);
 
 /** Conventional flags that are aliases of commands. */
 const shortcuts: ReadonlyMap<string, string> = new Map([
@@ -75,6 +72,7 @@ async function runCommand([first = "", ...args]: readonly string[], terminal: Te
   }
   if (NOT_CARRIED.includes(name) && launcherInvocation(terminal.environment, terminal.workingDirectory) !== undefined)
     throw new InvalidInput(repositoryText.notCarried({ name }));
+  if (START_A_THREAD.has(name)) (terminal.pool ?? processPool).startEarly();
   const command = await load();
   return await command(args, terminal);
 }

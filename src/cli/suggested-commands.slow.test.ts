@@ -8,8 +8,6 @@ import { runWorkbook, type WorkbookResult } from "../../test/cli/run-workbook.ts
 import { HARDENED } from "../../test/drill/applications.ts";
 
 // Several suggestions grade the same answer, which is simulated only once.
-vi.mock(import("./threads/start-thread.ts"), () => import("../../test/cli/without-processes.ts"));
-vi.mock(import("./threads/pool.ts"), () => import("../../test/cli/perform-once.ts"));
 vi.mock(import("./exercises/lab-world.ts"), async (original) =>
   (await import("../../test/cli/set-up-once.ts")).setUpOnce(original),
 );

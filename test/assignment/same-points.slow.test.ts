@@ -1,8 +1,5 @@
-import { test, vi } from "vitest";
+import { test } from "vitest";
 import { expectSamePoints } from "./same-points.ts";
-
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("../cli/without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
 
 const WORK =
   "[probes/slow-starter, termination/save-the-requests, probes/quiz, services/quiz, custom/database-outage, custom/team-rules, incident/level-1, project/orders]";

@@ -24,6 +24,7 @@ import {
 } from "@workbook/labs";
 import * as fc from "fast-check";
 import { expect } from "vitest";
+import { inThreadPool } from "../cli/in-thread-pool.ts";
 import { judgeAnswer } from "../../labs/kinds/quiz/judge-answer.ts";
 import { type AssignedItem, idsOf } from "../../src/assignment/assignment.ts";
 import { fileNameOf, handInOf } from "../../src/assignment/hand-in.ts";
@@ -107,7 +108,7 @@ export async function expectSamePoints(fields: string, { numRuns, seed }: { numR
   await run("new course --example two-days");
   write("course/assignment.yaml", `title: Course\nsite: false\n${fields}`);
   expect(await run("assign course")).toMatchObject({ code: 0 });
-  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home, pool: inThreadPool };
   const site = contentsOfPlan(planOf(readAssignmentFile(join(home, "course")), terminal), terminal);
   const [assignment] = site.assignments;
   const items = idsOf(assignment!.parts).map((id) => assignment!.items[id]!);

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { labOf, prepare, stage, stageStarter } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { trialReport } from "../../labs/verify/trial-grader.ts";
-import { type WorkbookResult, runWorkbook } from "./run-workbook.ts";
+import { type WorkbookResult, runWithProcesses } from "./run-workbook.ts";
 import type { GradeDocument } from "../../src/cli/results/grade-document.ts";
 
 const LAB = "probes/slow-starter";
@@ -19,7 +19,7 @@ beforeAll(() => {
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const workbook = (environment: Readonly<Record<string, string>>, ...argv: readonly string[]): Promise<WorkbookResult> =>
-  runWorkbook(home, argv, environment);
+  runWithProcesses(home, argv, environment);
 
 /** A folder with the reference answer, and these files over it. */
 async function folder(name: string, files: Readonly<Record<string, string>>): Promise<void> {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { runWorkbook } from "./run-workbook.ts";
+import { runWithProcesses } from "./run-workbook.ts";
 import { loadThreadFaults } from "./thread-faults.ts";
 
 vi.mock(import("../../src/cli/limits.ts"), async (original) => ({
@@ -27,7 +27,7 @@ function handIn(learner: string, files: Record<string, string> = {}) {
 }
 
 beforeAll(async () => {
-  await runWorkbook(home, ["start", LAB, "--assignment", "solved", "--solution"]);
+  await runWithProcesses(home, ["start", LAB, "--assignment", "solved", "--solution"]);
   const solution = readFileSync(join(home, "solved", LAB, "commands.sh"), "utf8");
   handIn("ada");
   handIn("=1+1");
@@ -42,7 +42,14 @@ beforeAll(async () => {
   symlinkSync(join(home, "class/ada/commands.sh"), join(home, "class/linker/commands.sh"));
 
   const locked = ["--locked", "solved/workbook.lock.json"];
-  const { out } = await runWorkbook(home, ["grade", "class", "--class", ...locked, "--threads=1", "--reporter=csv"]);
+  const { out } = await runWithProcesses(home, [
+    "grade",
+    "class",
+    "--class",
+    ...locked,
+    "--threads=1",
+    "--reporter=csv",
+  ]);
   for (const row of parse<Record<string, string>>(out, { columns: true })) rows.set(row["learner"]!, row);
 });
 

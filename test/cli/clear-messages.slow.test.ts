@@ -3,12 +3,9 @@ import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pointsOf } from "@workbook/labs";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { levelsNamed } from "../../src/cli/exercises/series-named.ts";
 import { runWorkbook } from "./run-workbook.ts";
-
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("./without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
 
 const home = mkdtempSync(join(tmpdir(), "workbook-messages-"));
 const typed = (line: string) => runWorkbook(home, line.split(" "));

@@ -3,7 +3,7 @@ import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, wr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type WorkbookResult, runWorkbook } from "./run-workbook.ts";
+import { type WorkbookResult, runWithProcesses } from "./run-workbook.ts";
 import { cliText } from "../../src/cli/text.ts";
 
 let home = "";
@@ -12,7 +12,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-const workbook = (...argv: readonly string[]): Promise<WorkbookResult> => runWorkbook(home, argv);
+const workbook = (...argv: readonly string[]): Promise<WorkbookResult> => runWithProcesses(home, argv);
 
 /** A folder for a lab, as `start` writes it, with some files changed. */
 async function folder(
@@ -159,7 +159,7 @@ describe("held-out seeds", () => {
   const SECRET = "3141592653";
 
   const graded = (environment: Readonly<Record<string, string>>, ...argv: readonly string[]): Promise<WorkbookResult> =>
-    runWorkbook(home, ["grade", ...argv, ...QUICK], environment);
+    runWithProcesses(home, ["grade", ...argv, ...QUICK], environment);
 
   test("from a file: more schedules are run, and the seed is nowhere", async () => {
     await folder("held");

@@ -4,13 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exec } from "@workbook/engine";
 import { labs, prepare, words } from "@workbook/labs";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { levelCommands } from "../../src/cli/handout/level-commands.ts";
 import type { GradeDocument } from "../../src/cli/results/grade-document.ts";
 import { runWorkbook } from "./run-workbook.ts";
-
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("./without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
 
 const PAGE_WORDS =
   /\b(?:[Cc]lick|[Dd]rag|[Tt]ap\b|picture|button|slider|scissors|dashed|yellow|(?:in the|this) page|[Pp]ress \**(?:Apply|Undo|Reset)).{0,30}/g;

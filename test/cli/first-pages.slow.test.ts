@@ -3,13 +3,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { labOf } from "@workbook/labs";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { top } from "../structure/tree.ts";
 import { launch, PROGRAM } from "./pseudo-terminal.ts";
 import { runWorkbook } from "./run-workbook.ts";
-
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("./without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
 
 function follow(name: string) {
   const page = readFileSync(`${top}/docs/guide/${name}.md`, "utf8");

@@ -12,8 +12,6 @@ import { generatedLabOf } from "../../src/cli/input/generated-labs.ts";
 import type { GradeDocument } from "../../src/cli/results/grade-document.ts";
 import { seedOfLearner } from "../../src/assignment/learner-seed.ts";
 
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("./without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
 vi.mock(import("../../src/cli/exercises/lab-world.ts"), async (original) =>
   (await import("./set-up-once.ts")).setUpOnce(original),
 );

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { grade, labOf, labs, pointsOf, starterOf, words } from "@workbook/labs";
 import { zipSync } from "fflate";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { handInOf } from "../../src/assignment/hand-in.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { servedLabsIn } from "../../src/cli/custom-labs/served-labs.ts";
@@ -15,9 +15,6 @@ import { withBest } from "../../src/runtime/storage/best-work.ts";
 import { withWork } from "../../src/runtime/storage/lab-versions.ts";
 import { noProgress, type Progress } from "../../src/runtime/storage/progress.ts";
 import { runWorkbook } from "./run-workbook.ts";
-
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("./without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
 
 const home = mkdtempSync(join(tmpdir(), "workbook-series-"));
 const typed = (line: string) => runWorkbook(home, line.split(" "));

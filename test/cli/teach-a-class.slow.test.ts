@@ -3,19 +3,14 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { performOnce, poolThatPerforms } from "./in-thread-pool.ts";
 import { type WorkbookResult, runWorkbook } from "./run-workbook.ts";
 import { exerciseNamed } from "../../src/cli/exercises/exercise.ts";
 import type { GradeDocument } from "../../src/cli/results/grade-document.ts";
 import { ROOT } from "../../src/cli/root.ts";
-import { performAll } from "../../src/cli/threads/pool.ts";
 import { cliText } from "../../src/cli/text.ts";
 
 // The real tasks, in this thread: a worker would spend seconds loading the engine for each command.
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../../src/cli/threads/pool.ts"), async () => {
-  const { perform } = await import("../../src/cli/threads/perform.ts");
-  return { performAll: vi.fn<typeof performAll>(async (tasks) => tasks.map((task) => perform(task, () => {}))) };
-});
 
 const LAB = "probes/slow-starter";
 const QUIZ = "probes/quiz";
@@ -30,7 +25,9 @@ const gradeShard = `workbook grade class --roster roster.csv ${LOCKED} --shard 2
 const home = mkdtempSync(join(tmpdir(), "workbook-class-"));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-const typed = (line: string): Promise<WorkbookResult> => runWorkbook(home, line.split(" ").slice(1));
+const perform = vi.fn(performOnce);
+const typed = (line: string): Promise<WorkbookResult> =>
+  runWorkbook(home, line.split(" ").slice(1), {}, poolThatPerforms(perform));
 
 async function report(args: string): Promise<GradeDocument> {
   return JSON.parse((await typed(`workbook grade ${args} --reporter json`)).out) as GradeDocument;
@@ -65,7 +62,7 @@ beforeAll(async () => {
 });
 
 test("the gradebook has every learner's points, and identical work runs once", async () => {
-  vi.mocked(performAll).mockClear();
+  perform.mockClear();
   const { code, out, error } = await typed(gradeClass);
   const all = 9 + QUESTIONS + 5;
   const nothing = `0,0,0,0,${all},"missing: ${LAB}; missing: ${QUIZ}; missing: ${OWN}"`;
@@ -88,7 +85,7 @@ test("the gradebook has every learner's points, and identical work runs once", a
   expect(out).toContain("30 learners");
   expect(error).toContain("visitor is not on the roster");
   // Three different answers to each of the two labs, and one to each of the quiz's three typed questions.
-  expect(vi.mocked(performAll).mock.calls.flatMap(([tasks]) => tasks)).toHaveLength(6 + 3);
+  expect(perform).toHaveBeenCalledTimes(6 + 3);
 
   await typed(gradeShard);
   const [head, ...learners] = rows("gradebook.csv");

@@ -1,9 +1,6 @@
 // The terminal lists the work that the grade counts, and work that an assignment does not ask for never lowers a grade.
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { desk } from "../cli/desk.ts";
-
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("../cli/without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
 
 test("a grade leaves out a level that is not assigned, which a download of all levels has", async () => {
   const { run, grade } = desk();

@@ -38,8 +38,6 @@ vi.mock("../../src/runtime/storage/database.ts", () => ({
     clear: async () => database.clear(),
   }),
 }));
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("../cli/without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
 
 /** A cell is a test, or the reason why the product has nothing to test there. */
 type Cell = ((work: Work) => Promise<void>) | string;

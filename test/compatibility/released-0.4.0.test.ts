@@ -2,13 +2,11 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { GradeDocument } from "../../src/cli/results/grade-document.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
 
 // The class and the two bulk downloads have much of their work in common.
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
 
 const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
 cpSync(join(import.meta.dirname, "../released/stored-0.4.0"), copy, { recursive: true });

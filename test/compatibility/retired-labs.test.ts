@@ -6,8 +6,6 @@ import { isRetired, labs } from "@workbook/labs";
 import { expect, test, vi } from "vitest";
 import { desk } from "../cli/desk.ts";
 
-vi.mock(import("../../src/cli/threads/start-thread.ts"), () => import("../cli/without-processes.ts"));
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
 vi.mock(import("../../src/cli/play/watch.ts"), () => ({ playCourse: () => Promise.resolve(0) }));
 
 const LOCK = "assignment/workbook.lock.json";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { isComplete, type Lab, labOf, labs, starterOf } from "@workbook/labs";
 import * as fc from "fast-check";
 import { zipSync } from "fflate";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { answersOf } from "../../src/cards/lab-cards.ts";
 import type { GradeDocument } from "../../src/cli/results/grade-document.ts";
 import {
@@ -25,8 +25,6 @@ import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { startLocal } from "../../src/worker/local.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
 import { type LiveLab, openLiveLab } from "../labs/live-lab.ts";
-
-vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
 
 const home = mkdtempSync(join(tmpdir(), "workbook-points-"));
 afterAll(() => rmSync(home, { recursive: true, force: true }));

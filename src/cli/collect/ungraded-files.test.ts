@@ -1,13 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../handout/exercise-files.ts";
 import { exerciseNamed } from "../exercises/exercise.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const solved = exerciseFiles(exerciseNamed("probes/quiz"), true)["answers.yaml"]!;
 const draft = solved.replace(/^who-asks:.*/m, "");

@@ -10,7 +10,6 @@ import { levelsNamed } from "../exercises/series-named.ts";
 import { readLock } from "../lock/lock-file.ts";
 import type { Course } from "../play/course.ts";
 
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 // The situations of a quiz's questions take seconds to simulate.
 vi.mock(import("../exercises/quiz-situation.ts"), () => ({ situationText: () => [] }));
 vi.mock(import("../play/watch.ts"), () => ({

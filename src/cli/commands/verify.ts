@@ -60,6 +60,7 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
   const tasks: readonly ThreadTask[] = [...missing.map((lab) => taskOf(lab, values.mutants, terminal)), ...quizTasks];
   const progress = progressOn(terminal, "verified", tasks.length);
   const outcomes = await performAll(tasks, {
+    pool: terminal.pool,
     threads,
     silenceMillisMax: () => SILENCE_MILLIS_MAX,
     onShare: progress.show,

@@ -1,11 +1,8 @@
 // A teacher's quiz is handed out without its key.
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 // Whatever could reveal a key has the word "secret".
 const QUIZ = `pick: { options: [secret-yes, secret-no], right: secret-yes }

@@ -15,26 +15,15 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { ROOT } from "../root.ts";
-import type { performAll } from "../threads/pool.ts";
 import { servedLabsIn } from "./served-labs.ts";
 import { cliText } from "../text.ts";
 import { labFormatText } from "../../../labs/format/text/catalog.ts";
 
 // The real tasks, in this thread: a worker would spend seconds loading the engine for each command.
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), async () => {
-  const { perform } = await import("../threads/perform.ts");
-  const all: typeof performAll = async (tasks, { onDone }) =>
-    tasks.map((task, index) => {
-      const outcome = perform(task, () => {});
-      onDone?.(index, outcome);
-      return outcome;
-    });
-  return { performAll: all };
-});
 
 const guide = readFileSync(join(ROOT, "docs/guide/write-a-lab.md"), "utf8");
 const GRADE = "grade ada --locked week-1/workbook.lock.json";
@@ -87,7 +76,8 @@ test("steps and failure sentences reach the page, and change neither a lock nor 
   const report = async (): Promise<string> => (await typed(`${GRADE} --labs own`)).out.replace(/ · [\d.,]+ m?s\n/, "");
   const before = await report();
   expect(before).toContain("no Pod named leftover");
-  const served = (): string => JSON.stringify(servedLabsIn("own", { environment: {}, workingDirectory: home }));
+  const served = (): string =>
+    JSON.stringify(servedLabsIn("own", { environment: {}, workingDirectory: home, pool: inThreadPool }));
   expect(served()).not.toContain('"steps":{"running"');
   write(file, withSteps);
   expect(await report()).toBe(before);
@@ -249,12 +239,16 @@ test("an assignment pins a lab's rules, and contains no solution", async () => {
 });
 
 test("the page is sent the grader's sentences in each language", () => {
-  const [{ card, translated }] = servedLabsIn("labs", { environment: {}, workingDirectory: home }).labs;
+  const [{ card, translated }] = servedLabsIn("labs", {
+    environment: {},
+    workingDirectory: home,
+    pool: inThreadPool,
+  }).labs;
   expect([card, translated["zh-Hans"]].map(({ phrases }) => phrases.notSure)).toEqual(["Not sure", "不确定"]);
 });
 
 test("the page is not sent the solution", () => {
-  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home, pool: inThreadPool };
   const served = JSON.stringify(servedLabsIn("labs", terminal));
   expect(served).toContain("custom/pod");
   expect(served).not.toContain(read("labs/pod/solution/commands.sh").split("\n")[0]);

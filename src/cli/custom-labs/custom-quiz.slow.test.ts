@@ -2,13 +2,10 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
 import { ROOT } from "../root.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const QUIZ = "labs/basics/quiz.yaml";
 const TEXTS = "labs/basics/text/en.yaml";

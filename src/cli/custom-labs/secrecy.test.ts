@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
 import { LAB_ANSWERS, LAB_COMMAND, PLANTED_FILES, SECRET } from "../../../test/cli/planted-keys.ts";
 import { exerciseNamed } from "../exercises/exercise.ts";
@@ -11,9 +11,6 @@ import type { Terminal } from "../terminal.ts";
 import { keyPolicyOf } from "./key-paths.ts";
 import { assignedLabFiles, loadCustomLabs } from "./loaded-labs.ts";
 import { servedLabsIn } from "./served-labs.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const LOCK = "week/workbook.lock.json";
 const CLASS = `class --class --locked ${LOCK}`;

@@ -14,13 +14,13 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
-import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { runWithProcesses } from "../../../test/cli/run-workbook.ts";
 import { drill } from "../commands/drill.ts";
 import { usageOf } from "../help.ts";
 import { DRILL_OPTIONS } from "./drill-input.ts";
 
 const home = mkdtempSync(join(tmpdir(), "drill-"));
-const workbook = (line: string) => runWorkbook(home, line.split(" "));
+const workbook = (line: string) => runWithProcesses(home, line.split(" "));
 const read = (name: string): string => readFileSync(join(home, name), "utf8");
 afterAll(() => rmSync(home, { recursive: true }));
 

@@ -30,7 +30,7 @@ export async function runDrills(
 ): Promise<readonly DrillResult[]> {
   const count = threads ?? (workloads.length < THREADED_MIN ? 1 : countThreads(GIB));
   const perform = (phase: DrillPhase, tasks: readonly DrillTask[], onOutcome: (outcome: DrillTaskOutcome) => void) =>
-    performTasks(tasks, { threads: count, onOutcome, show: progressOf(phase, tasks, terminal) });
+    performTasks(tasks, { pool: terminal.pool, threads: count, onOutcome, show: progressOf(phase, tasks, terminal) });
   const byWorkload = new Map<string, readonly DrillResult[]>();
   const hasReplays = onReplay !== undefined;
   const runs = workloads.map((workload): DrillTask => ({ kind: "drill", plan, workload, drills, hasReplays }));
@@ -67,13 +67,17 @@ const HEAP_BYTES_MAX = 0.75 * GIB;
 const SILENCE_MILLIS_MAX = 60 * 60 * 1000;
 
 interface Performing {
+  readonly pool: Terminal["pool"];
   readonly threads: number;
   readonly onOutcome: (outcome: DrillTaskOutcome) => void;
   /** Called with each index in order, once all earlier tasks are done, and at last with their number. */
   readonly show: (index: number) => void;
 }
 
-async function performTasks(tasks: readonly DrillTask[], { threads, onOutcome, show }: Performing): Promise<void> {
+async function performTasks(
+  tasks: readonly DrillTask[],
+  { pool, threads, onOutcome, show }: Performing,
+): Promise<void> {
   show(0);
   if (threads === 1) {
     for (const [index, task] of tasks.entries()) {
@@ -87,6 +91,7 @@ async function performTasks(tasks: readonly DrillTask[], { threads, onOutcome, s
   const outcomes = await performAll(
     tasks.map((task) => ({ ...task, plan: { ...task.plan, stages: new Map() } })),
     {
+      pool,
       threads,
       memoryBytesMax: HEAP_BYTES_MAX,
       silenceMillisMax: () => SILENCE_MILLIS_MAX,

@@ -2,11 +2,8 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync } from "fflate";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const FIRST = "termination/save-the-requests";
 const SECOND = "termination/catch-it-terminating";

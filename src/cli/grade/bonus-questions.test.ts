@@ -1,13 +1,11 @@
 // A repair that works is solved, whatever becomes of its questions.
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { desk } from "../../../test/cli/desk.ts";
 import type { Work } from "../play/course.ts";
 import { LevelSession } from "../play/level-session.ts";
 import { openCourse } from "../play/open-course.ts";
 import { replyLines } from "../play/screen/reply.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const LAB = "probes/four-mechanisms";
 const ANSWERS = `mine/${LAB}/answers.yaml`;
@@ -61,7 +59,7 @@ describe.each([
 
 test("play's win offers the open question, and explains a wrong answer", async () => {
   const { home } = await repairWith("redirect: failure\n");
-  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home, pool: inThreadPool };
   const course = openCourse(["mine"], {}, terminal);
   const session = new LevelSession(course, course.levels[0]!);
   await session.grade(session.level.read() as Work);

@@ -1,13 +1,10 @@
 import { labs } from "@workbook/labs";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
 import { backupOf } from "../../../test/cli/records.ts";
 import { setAt } from "../../kinds/project/file-sets.ts";
 import { newProject } from "../../kinds/project/project-history.ts";
 import { noProgress } from "../../runtime/storage/progress.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const first = labs.find(({ stage }) => stage?.number === 1)!;
 

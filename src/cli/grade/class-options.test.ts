@@ -3,14 +3,11 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { zipSync } from "fflate";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseNamed } from "../exercises/exercise.ts";
 import { reportText } from "../text.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -38,7 +38,7 @@ export async function gradeEntries(
       ? await gradeInSimulation(entries, options, terminal)
       : await gradeEntriesOnCluster(entries, kubeconfig, terminal);
   const papers = await gradePapers(entries, options, terminal);
-  const quizzes = await judgeQuizzes(entries, options);
+  const quizzes = await judgeQuizzes(entries, options, terminal.pool);
   const isSecret = (entry: Entry): boolean => "work" in entry && secretIds.includes(entry.work.exercise.id);
   const graded = new Map([...verdicts.graded].map(([entry, one]) => [entry, { ...one, isSecret: isSecret(entry) }]));
   const hidesAll = (entry: Entry): boolean => hideAnswers || (isSecret(entry) && !graded.has(entry));

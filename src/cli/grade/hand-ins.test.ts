@@ -6,8 +6,6 @@ import { desk } from "../../../test/cli/desk.ts";
 import { answered, backupOf, handInText, recordOf, solved, worked } from "../../../test/cli/records.ts";
 import { correctAnswer } from "../exercises/quiz-file.ts";
 
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 vi.mock(import("../exercises/quiz-situation.ts"), () => ({ situationText: () => [] }));
 
 const LAB = "first-steps/run-a-pod";

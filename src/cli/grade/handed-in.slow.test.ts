@@ -3,15 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type ZipOptions, zipSync } from "fflate";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../handout/exercise-files.ts";
 import { exerciseNamed } from "../exercises/exercise.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
 
 // The real tasks, in this thread, and each only once: the cases differ in their packaging, not in their answers.
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -3,6 +3,7 @@ import { isProduced, NOT_SURE, runOf } from "@workbook/labs";
 import { lacksKey } from "../custom-labs/loaded-labs.ts";
 import { cpuSecondsFor } from "../limits.ts";
 import { performAll } from "../threads/pool.ts";
+import type { Pool } from "../threads/start-thread.ts";
 import type { JudgeTask, TaskOutcome } from "../threads/task.ts";
 import type { Entry } from "../collect/collect.ts";
 import type { GradeOptions } from "./grade-options.ts";
@@ -16,6 +17,7 @@ export type QuizOutcomes = ReadonlyMap<string, TaskOutcome | undefined>;
 export async function judgeQuizzes(
   entries: readonly Entry[],
   options: Pick<GradeOptions, "outcomes" | "threads" | "cpuSeconds">,
+  pool: Pool | undefined,
 ): Promise<ReadonlyMap<Entry, QuizOutcomes>> {
   const { outcomes, threads, cpuSeconds = cpuSecondsFor(1) } = options;
   const answers = entries.map((entry) => [entry, tasksOf(entry, cpuSeconds)] as const);
@@ -24,7 +26,7 @@ export async function judgeQuizzes(
   const results =
     pending.length === 0
       ? []
-      : await performAll(pending, { threads, silenceMillisMax: silenceMillisOf, onShare: () => undefined });
+      : await performAll(pending, { pool, threads, silenceMillisMax: silenceMillisOf, onShare: () => undefined });
   for (const [index, outcome] of results.entries()) outcomes.set(digestOf(pending[index]), outcome);
   return new Map(
     answers.map(([entry, tasks]) => [entry, new Map(tasks.map(([id, task]) => [id, outcomes.get(digestOf(task))]))]),

@@ -4,15 +4,13 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { labs } from "@workbook/labs";
 import { zipSync } from "fflate";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../handout/exercise-files.ts";
 import { exerciseNamed } from "../exercises/exercise.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
 
 // The cases differ in their layout, so each answer is simulated only once.
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 

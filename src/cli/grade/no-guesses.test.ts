@@ -1,11 +1,8 @@
 // Where the command cannot know whose work it has, or by which rules, it stops and names the cure.
 import { zipSync } from "fflate";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
 import { handInText, recordOf, solved } from "../../../test/cli/records.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const LAB = "first-steps/run-a-pod";
 const LEVEL = "termination/save-the-requests";

@@ -1,16 +1,14 @@
 // What a teacher's own labs must not give away: a later stage, or points for a starter.
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { desk } from "../../../test/cli/desk.ts";
 import { servedLabsIn } from "../custom-labs/served-labs.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 test("the site has no stage after the assigned one, whose checkpoint would solve that", async () => {
   const { home, run } = desk();
   await run("new labs --example small-project");
-  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home, pool: inThreadPool };
   const served = servedLabsIn(join(home, "labs"), terminal, { ids: ["custom/cafe-open"], policy: {} });
   expect(served.labs.map(({ card }) => card.id)).toEqual(["custom/cafe-open"]);
   expect(JSON.stringify(served)).not.toContain("cafe-hang");

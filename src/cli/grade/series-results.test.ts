@@ -3,15 +3,12 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chapterOf, pointsOf, titleOf, words } from "@workbook/labs";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { SUBJECTS } from "../../ui/contents/subjects.ts";
 import { correctAnswer } from "../exercises/quiz-file.ts";
 import { levelsNamed } from "../exercises/series-named.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const home = mkdtempSync(join(tmpdir(), "workbook-levels-"));
 const typed = (line: string, directory = ".") => runWorkbook(join(home, directory), line.split(" "));

@@ -44,6 +44,7 @@ export async function simulate(
   });
   const progress = progressOn(terminal, "graded", runs.length);
   const outcomes = await performAll(tasks, {
+    pool: terminal.pool,
     threads: options.threads,
     planOf: ({ lab: id, count }, cores) => {
       const run = runs.find(({ lab }) => lab.id === id);

@@ -4,19 +4,15 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { isProduced, quizzes } from "@workbook/labs";
 import * as fc from "fast-check";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
+import { poolThatPerforms } from "../../../test/cli/in-thread-pool.ts";
 import { damageToAnswer } from "../../../test/cli/answer-damage.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../handout/exercise-files.ts";
 import { exerciseNamed } from "../exercises/exercise.ts";
 import { answerField, quizText } from "../exercises/quiz-file.ts";
-import { performAll } from "../threads/pool.ts";
+import type { Pool } from "../threads/start-thread.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), async () => ({
-  performAll: vi.fn((await import("../../../test/cli/perform-once.ts")).performAll),
-}));
 
 const quiz = quizzes.find(({ chapter }) => chapter === "probes")!;
 const ALL = quiz.items.length;
@@ -40,7 +36,7 @@ function directoryWith(files: Files) {
     writeFileSync(join(home, name), text);
   }
   return {
-    run: (line: string) => runWorkbook(home, line.split(" ")),
+    run: (line: string, pool?: Pool) => runWorkbook(home, line.split(" "), {}, pool),
     read: (name: string) => readFileSync(join(home, name), "utf8"),
   };
 }
@@ -115,10 +111,8 @@ test.each(["restarts: perhaps", "restarts: [for-ever", "- 1"])(
 );
 
 test("a typed answer that reaches a limit exits with 3", async () => {
-  await vi.mocked(performAll).withImplementation(
-    async (tasks) => tasks.map(() => ({ kind: "stopped", limit: "CpuSecondsMax 6" })),
-    async () => expect((await directoryWith(quizWith(COMMAND, "c/ada")).run("grade c/ada")).code).toBe(3),
-  );
+  const pool = poolThatPerforms(async () => ({ kind: "stopped", limit: "CpuSecondsMax 6" }));
+  expect((await directoryWith(quizWith(COMMAND, "c/ada")).run("grade c/ada", pool)).code).toBe(3);
 });
 
 test('"as above" refers only to the failure directly above', async () => {

@@ -2,9 +2,6 @@
 import { expect, test, vi } from "vitest";
 import { desk } from "../../../test/cli/desk.ts";
 
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
-
 // No release has changed a lab's points yet, so this adds a version that had one more check.
 vi.mock(import("../pins/released-handouts.ts"), async (importOriginal) => {
   const original = await importOriginal();

@@ -17,7 +17,6 @@ vi.mock(import("node:fs"), async (original) => {
   };
   return { ...fs, writeFileSync: writeOrFail };
 });
-vi.mock(import("../threads/start-thread.ts"), async (original) => ({ ...(await original()), startEarly: () => {} }));
 vi.mock(import("../exercises/quiz-situation.ts"), () => ({ situationText: () => [] }));
 vi.mock(import("../play/watch.ts"), () => ({ playCourse: () => Promise.resolve(0) }));
 

@@ -2,13 +2,12 @@
 import { linkSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
 import { patchFile, withChecksum } from "../drill/drill-outputs.ts";
 import { earlierExport } from "../drill/export-directory.ts";
-
-vi.mock(import("../threads/start-thread.ts"), async (original) => ({ ...(await original()), startEarly: () => {} }));
 
 const CANVAS =
   "Student,ID,SIS User ID,SIS Login ID,Section,work (7)\r\nPoints Possible,,,,,10\r\nada,1,s1,ada,K8s,\r\n";
@@ -126,7 +125,7 @@ test("GitHub's files are appended to, and /dev/stdout is standard output", async
 
 test("a saved patch is replaced until someone edits it, and then only by its update", () => {
   const home = directoryWith({});
-  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home, pool: inThreadPool };
   const file = join(home, "fixes.yaml");
   for (const text of ["replicas: 2\n", "replicas: 3\n"]) patchFile("fixes.yaml", [], terminal)(text);
   const edited = readFileSync(file, "utf8").replace("replicas: 3", "replicas: 5");
@@ -139,7 +138,7 @@ test("a saved patch is replaced until someone edits it, and then only by its upd
 test("an export that someone has edited is not replaced", () => {
   const exported = withChecksum("# workbook.drill/export\nreplicas: 2\n");
   const home = directoryWith({ "kept/patch.yaml": exported, "edited/patch.yaml": exported.replace(": 2", ": 3") });
-  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home, pool: inThreadPool };
   expect(earlierExport("kept", terminal)).toHaveLength(1);
   expect(() => earlierExport("edited", terminal)).toThrow("has been edited");
 });

@@ -10,6 +10,7 @@ import type { Target } from "../collect/target.ts";
 import type { SubmittedWork } from "../collect/work.ts";
 import type { InvalidInput } from "../invalid.ts";
 import { nameOnDisk } from "../input/submission-directory.ts";
+import type { Pool } from "../threads/start-thread.ts";
 
 /** The learner's answer to a lab, as read from its directory. */
 export type Work = Extract<SubmittedWork, { readonly submission: unknown }>;
@@ -71,6 +72,8 @@ export interface Course {
   readonly wasLabsOptionGiven: boolean;
   /** Set if the learner's files are to be left as they are, as when a teacher looks into an answer. */
   readonly mustStayUnchanged?: boolean;
+  /** That of the terminal. */
+  readonly pool?: Pool | undefined;
 }
 
 export interface CourseLearner {

@@ -74,7 +74,7 @@ export class LevelSession {
     this.card = benchCard(lab, allWords(lab.id), pointsOf(lab));
     // An assignment may have handed out an earlier version of the lab, which is then the one to simulate.
     const handout = "lab" in exercise ? exercise.handout : undefined;
-    this.simulator = new Simulator({ lab, handout }, course.learner?.scheduleSeed);
+    this.simulator = new Simulator({ lab, handout }, { scheduleSeed: course.learner?.scheduleSeed, pool: course.pool });
     this.worker = new ChildWorker(this.simulator, { wantsPicture: isDrawnInTerminal(lab) });
     this.evaluator = new EvaluatorRunner({
       card: this.card,

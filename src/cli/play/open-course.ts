@@ -57,6 +57,7 @@ export function findCourse(name: string, options: Options, terminal: Terminal): 
     learner: lockFile === undefined || lock === undefined ? undefined : learnerOf(lockFile, lock),
     customLabsDirectory,
     wasLabsOptionGiven: options.labs !== undefined,
+    pool: terminal.pool,
   };
 }
 

@@ -4,11 +4,9 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { labOf } from "@workbook/labs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { Simulator } from "../threads/simulator.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const LEVEL = "components/undying-pod";
 const ATTEMPT = "kubectl create namespace mine\n";
@@ -58,7 +56,7 @@ test("with --save, a script's commands become the answer", async () => {
 
 test("a level is simulated with the learner's own fault schedules", async () => {
   const lab = labOf("termination/kept-connections")!;
-  const simulator = new Simulator({ lab }, 77);
+  const simulator = new Simulator({ lab }, { scheduleSeed: 77, pool: inThreadPool });
   const budget = simulator.budgetFor(lab.solution);
   let slice = await simulator.call("beginEvaluation", { submission: lab.solution }, budget);
   while (slice.evaluated === undefined) slice = await simulator.call("continueEvaluation", undefined, budget);

@@ -67,9 +67,9 @@ export async function gradeLevels(course: Course, levels: readonly CourseLevel[]
     }
 }
 
-async function gradeWork({ learner }: Course, work: Work): Promise<LevelVerdict> {
+async function gradeWork({ learner, pool }: Course, work: Work): Promise<LevelVerdict> {
   const { submission } = work;
-  const simulator = new Simulator(work, learner?.scheduleSeed);
+  const simulator = new Simulator(work, { scheduleSeed: learner?.scheduleSeed, pool });
   try {
     // If earlier work has left the child's memory full, this is tried again in a fresh process.
     const passes = () => simulator.call("passes", submission, simulator.budgetFor(submission));

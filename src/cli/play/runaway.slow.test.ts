@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { enter, hasTerminals, openTerminal, PROMPT, type Session } from "../../../test/cli/pseudo-terminal.ts";
-import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { runWithProcesses } from "../../../test/cli/run-workbook.ts";
 import { loadThreadFaults } from "../../../test/cli/thread-faults.ts";
 import { playText } from "../text.ts";
 
@@ -30,7 +30,7 @@ const quit = ({ after }: Session, key: string, code: number) => after(key, new R
 
 beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), "workbook-runaway-"));
-  await runWorkbook(home, ["start", "components/series", "."]);
+  await runWithProcesses(home, ["start", "components/series", "."]);
 });
 afterEach(() => rmSync(home, { recursive: true }));
 

@@ -3,7 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { labs } from "@workbook/labs";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { hintsText } from "../handout/hints-file.ts";
 import { savingInstead, withoutButtons } from "../output/without-buttons.ts";
@@ -18,11 +19,14 @@ import { endingLines } from "./screen/ending.ts";
 import { whatToEdit } from "./screen/files-to-edit.ts";
 import { taskLines } from "./screen/task.ts";
 
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
-
 const home = mkdtempSync(join(tmpdir(), "workbook-termination-"));
-const terminal: Terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+const terminal: Terminal = {
+  out: () => {},
+  error: () => {},
+  environment: {},
+  workingDirectory: home,
+  pool: inThreadPool,
+};
 const style = { width: 99, hasColor: false };
 const typed = (line: string) => runWorkbook(home, line.split(" "));
 const open = () => openCourse(["mine"], { playsQuizzes: true }, terminal);

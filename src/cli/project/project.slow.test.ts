@@ -4,14 +4,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { labs, stagesIn, starterOf } from "@workbook/labs";
 import { zipSync } from "fflate";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { runWorkbook, type WorkbookResult } from "../../../test/cli/run-workbook.ts";
 import { workArchive } from "../../workbench/files/work-archive.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
 import { projectText } from "../text.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const home = mkdtempSync(join(tmpdir(), "workbook-project-"));
 const typed = (line: string): Promise<WorkbookResult> => runWorkbook(home, line.split(" "));

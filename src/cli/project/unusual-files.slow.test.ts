@@ -3,15 +3,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type FileTexts, grade, type Prepared, prepare } from "@workbook/labs";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { workArchive } from "../../workbench/files/work-archive.ts";
 import type { GradeDocument } from "../results/grade-document.ts";
 import { ROOT } from "../root.ts";
 import { type StageLab, stageNumbered } from "../exercises/stages.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const LABS = join(ROOT, "static/example-labs/small-project");
 const MANIFESTS = ["solution/deploy/cafe.yaml", "start/deploy/service.yaml"]

@@ -3,6 +3,7 @@ import type { FileTexts } from "@workbook/labs";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import type { CommandProgress } from "../threads/level/hosted-cluster.ts";
 import { type Budget, Simulator } from "../threads/simulator.ts";
+import type { Pool } from "../threads/start-thread.ts";
 import { runInChild } from "./child-command.ts";
 import type { ClusterQuestions } from "../cluster-shell/cluster-questions.ts";
 import type { SavedEdit, Shell, ShellOptions } from "../cluster-shell/real-time-shell.ts";
@@ -18,9 +19,10 @@ interface AppliedAnswer {
 export async function applyInChild(
   answer: ParsedSubmission,
   options: { readonly seed: number | undefined; readonly speed: number },
+  pool: Pool | undefined,
 ): Promise<AppliedAnswer> {
   const { submission } = answer;
-  const simulator = new Simulator(answer);
+  const simulator = new Simulator(answer, { pool });
   const apply = () => simulator.call("apply", { submission, ...options }, simulator.budgetFor(submission));
   return { simulator, ...(await simulator.withFreshRetry(apply)) };
 }

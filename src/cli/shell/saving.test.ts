@@ -5,12 +5,10 @@ import { PassThrough, Readable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import { labOf } from "@workbook/labs";
 import { afterEach, expect, test, vi } from "vitest";
+import { inThreadPool } from "../../../test/cli/in-thread-pool.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
 import { run } from "../main.ts";
-
-vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -50,7 +48,13 @@ function openTerminal(home: string, ...args: readonly string[]) {
   vi.spyOn(process, "stdin", "get").mockReturnValue(stdin as unknown as typeof process.stdin);
   vi.spyOn(process.stdout, "write").mockImplementation((text) => Boolean((screen += String(text))));
   process.stdout.isTTY = true;
-  const exited = run(["shell", ...args], { out: print, error: print, environment: {}, workingDirectory: home });
+  const exited = run(["shell", ...args], {
+    out: print,
+    error: print,
+    environment: {},
+    workingDirectory: home,
+    pool: inThreadPool,
+  });
   const until = (pattern: RegExp) =>
     vi.waitFor(() => expect(stripVTControlCharacters(screen)).toMatch(pattern), { timeout: 120_000 });
   const type = async (keys: string, pattern: RegExp) => {

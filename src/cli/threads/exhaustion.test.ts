@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { afterAll, expect, test, vi } from "vitest";
-import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { runWithProcesses } from "../../../test/cli/run-workbook.ts";
 import { loadThreadFaults } from "../../../test/cli/thread-faults.ts";
 
 vi.mock(import("../limits.ts"), async (original) => ({ ...(await original()), MEMORY_BYTES_MAX: 200 * 1024 * 1024 }));
@@ -15,8 +15,8 @@ loadThreadFaults();
 afterAll(() => rmSync(home, { recursive: true }));
 
 test("a class of 30 in which one answer aborts V8 gets a whole gradebook, which names the learner and the file", async () => {
-  await runWorkbook(home, ["start", LAB, "answer", "--solution"]);
-  await runWorkbook(home, ["start", LAB, "--assignment", "week"]);
+  await runWithProcesses(home, ["start", LAB, "answer", "--solution"]);
+  await runWithProcesses(home, ["start", LAB, "--assignment", "week"]);
   const solution = readFileSync(join(home, "answer/web.yaml"), "utf8");
   const names = Array.from({ length: 30 }, (_, index) => `learner-${index + 10}`);
   for (const [index, name] of names.entries()) {
@@ -24,7 +24,7 @@ test("a class of 30 in which one answer aborts V8 gets a whole gradebook, which 
     const text = index === 0 ? `${solution}# aborts-v8\n` : solution + "\n".repeat(index % 3);
     writeFileSync(join(home, "class", name, "web.yaml"), text);
   }
-  const { code, out } = await runWorkbook(home, [
+  const { code, out } = await runWithProcesses(home, [
     "grade",
     "class",
     "--class",

@@ -2,10 +2,11 @@ import { availableParallelism } from "node:os";
 import type { SpreadPlan } from "@workbook/labs";
 import { MEMORY_BYTES_MAX } from "../limits.ts";
 import { spreadGrade } from "./spread-grade.ts";
-import { nextThread, release, type TaskMonitor, type Thread } from "./start-thread.ts";
+import { type Pool, processPool, type TaskMonitor, type Thread } from "./start-thread.ts";
 import type { GradeTask, TaskOutcome, ThreadTask } from "./task.ts";
 
 interface Options {
+  readonly pool?: Pool | undefined;
   /** How many threads at most; as many as there are cores when absent. */
   readonly threads?: number | undefined;
   /** How to spread a grade over the cores that the other tasks leave it. */
@@ -27,7 +28,9 @@ interface Options {
 export async function performAll(tasks: readonly ThreadTask[], options: Options): Promise<readonly TaskOutcome[]> {
   const outcomes: (TaskOutcome | undefined)[] = tasks.map(() => undefined);
   const progress = tasks.map(() => 0);
-  const { memoryBytesMax = MEMORY_BYTES_MAX, threads = availableParallelism(), planOf } = options;
+  const { memoryBytesMax = MEMORY_BYTES_MAX, pool = processPool, planOf } = options;
+  const { nextThread, release } = pool;
+  const threads = Math.min(options.threads ?? availableParallelism(), pool.threadsMax);
   let next = 0;
   let done = 0;
   const reportProgress = (index: number, fraction: number): void => {

@@ -5,7 +5,7 @@ import { customLabOf } from "../custom-labs/loaded-labs.ts";
 import { MEMORY_BYTES_MAX, silenceMillisFor } from "../limits.ts";
 import { cpuSecondsForAnswer } from "./answer-limit.ts";
 import type { ArgsOf, LevelCalls, ReturnedBy } from "./level/protocol.ts";
-import { nextThread, type PooledThread, release } from "./start-thread.ts";
+import { type Pool, type PooledThread, processPool } from "./start-thread.ts";
 import type { LabReference, LevelTask } from "./task.ts";
 
 /** How long a call that is no longer wanted may go on. Most end sooner, and ending the process means loading the engine again. */
@@ -36,6 +36,11 @@ export interface Budget {
   usedSeconds: number;
 }
 
+interface Options {
+  readonly scheduleSeed?: number | undefined;
+  readonly pool?: Pool | undefined;
+}
+
 const openSimulators = new Set<Simulator>();
 
 /** Cancels everything that is being simulated, when the learner leaves a level or quits. */
@@ -46,6 +51,7 @@ export function closeSimulators(): void {
 export class Simulator {
   private readonly lab: Lab;
   private readonly reference: LabReference & Pick<LevelTask, "scheduleSeed">;
+  private readonly pool: Pool;
   private thread: PooledThread | undefined;
   /** Settles when the calls so far have ended. A process takes one at a time. */
   private queue: Promise<unknown> = Promise.resolve();
@@ -54,7 +60,11 @@ export class Simulator {
   /** A process that is replaced takes its cluster and its evaluation with it, which callers notice by this number. */
   processCount = 0;
 
-  constructor({ lab, handout }: { readonly lab: Lab } & Pick<LabReference, "handout">, scheduleSeed?: number) {
+  constructor(
+    { lab, handout }: { readonly lab: Lab } & Pick<LabReference, "handout">,
+    { scheduleSeed, pool = processPool }: Options,
+  ) {
+    this.pool = pool;
     this.lab = lab;
     this.reference = { lab: lab.id, source: customLabOf(lab.id)?.source, handout, scheduleSeed };
     openSimulators.add(this);
@@ -101,14 +111,14 @@ export class Simulator {
   /** Cancels all calls. An idle process is kept for the next level. */
   close(): void {
     if (!openSimulators.delete(this) || this.thread === undefined) return;
-    if (this.running === undefined) release(this.thread, MEMORY_BYTES_MAX);
+    if (this.running === undefined) this.pool.release(this.thread, MEMORY_BYTES_MAX);
     else this.thread.stop();
   }
 
   private ownThread(): PooledThread {
     if (!openSimulators.has(this)) throw new SimulationCancelled();
     if (this.thread?.state() === "ended") this.forgetThread();
-    return (this.thread ??= nextThread(MEMORY_BYTES_MAX));
+    return (this.thread ??= this.pool.nextThread(MEMORY_BYTES_MAX));
   }
 
   private forgetThread(): void {

@@ -24,30 +24,36 @@ export interface TaskMonitor {
   readonly onShare: (share: number) => void;
 }
 
+/** Where the command gets its threads. */
+export interface Pool {
+  readonly threadsMax: number;
+  /** Starts a thread that loads the engine in parallel with this one. It does not keep the process alive if it stays unused. */
+  readonly startEarly: () => void;
+  /** A thread with that much memory: the one that was started early, or a new one. */
+  readonly nextThread: (memoryBytesMax: number) => PooledThread;
+  /** Keeps one idle thread for the next tasks, because loading the engine takes longer than most grades. */
+  readonly release: (thread: PooledThread, memoryBytesMax: number) => void;
+}
+
 /** A thread that was started ahead of time, or is left from earlier tasks. */
 let idleThread: PooledThread | undefined;
 
-/**
- * Starts a thread that loads the engine in parallel with this one. It does not keep the process alive if it stays
- * unused.
- */
-export function startEarly(): void {
-  idleThread ??= startThread(MEMORY_BYTES_MAX);
-}
-
-/** A thread with that much memory: the one that was started early, or a new one. */
-export function nextThread(memoryBytesMax: number): PooledThread {
-  const reused = memoryBytesMax === MEMORY_BYTES_MAX ? idleThread : undefined;
-  if (reused !== undefined) idleThread = undefined;
-  return reused === undefined || reused.state() === "ended" ? startThread(memoryBytesMax) : reused;
-}
-
-/** Keeps one idle thread for the next tasks, because loading the engine takes longer than most grades. */
-export function release(thread: PooledThread, memoryBytesMax: number): void {
-  if (idleThread === undefined && thread.state() !== "ended" && memoryBytesMax === MEMORY_BYTES_MAX)
-    idleThread = thread;
-  else thread.stop();
-}
+export const processPool: Pool = {
+  threadsMax: Infinity,
+  startEarly() {
+    idleThread ??= startThread(MEMORY_BYTES_MAX);
+  },
+  nextThread(memoryBytesMax) {
+    const reused = memoryBytesMax === MEMORY_BYTES_MAX ? idleThread : undefined;
+    if (reused !== undefined) idleThread = undefined;
+    return reused === undefined || reused.state() === "ended" ? startThread(memoryBytesMax) : reused;
+  },
+  release(thread, memoryBytesMax) {
+    if (idleThread === undefined && thread.state() !== "ended" && memoryBytesMax === MEMORY_BYTES_MAX)
+      idleThread = thread;
+    else thread.stop();
+  },
+};
 
 function startThread(memoryBytesMax: number): PooledThread {
   let state: ReturnType<PooledThread["state"]> = "fresh";

@@ -28,6 +28,7 @@ export async function repeatAll({ labs, times, file, threads }: RepeatOptions, t
   const progress = progressOn(terminal, "repeated", labs.length);
   const tasks = labs.map((lab): ThreadTask => ({ kind: "repeat", lab: lab.id, times }));
   const outcomes = await performAll(tasks, {
+    pool: terminal.pool,
     threads,
     silenceMillisMax: () => SILENCE_MILLIS_MAX,
     onShare: progress.show,

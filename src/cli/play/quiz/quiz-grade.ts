@@ -32,7 +32,11 @@ const solvedByWork = new Map<string, boolean>();
 export async function gradeQuiz(course: Course, { path }: CourseQuiz, work: QuizWork): Promise<readonly QuizCheck[]> {
   // `judgeQuizzes` runs the answers of a whole class, with one entry for each learner. Here there is a single entry.
   const entry = { learner: "", path, work };
-  const runsByEntry = await judgeQuizzes([entry], { outcomes: knownRuns, threads: 1, cpuSeconds: undefined });
+  const runsByEntry = await judgeQuizzes(
+    [entry],
+    { outcomes: knownRuns, threads: 1, cpuSeconds: undefined },
+    course.pool,
+  );
   const runsByQuestion = runsByEntry.get(entry);
   // `resultOf` serves labs too, and takes their grade here.
   const labGrade = undefined;
