@@ -1,5 +1,5 @@
 import Layout from "@theme/Layout";
-import { lazy, type ReactNode, Suspense } from "react";
+import { type ReactNode, Suspense } from "react";
 import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
 import { useLinkedId, useParameter } from "../ui/addresses.ts";
 import { DrawStatus } from "../workbench/practice/draw-status.tsx";
@@ -7,8 +7,7 @@ import { IncidentChoice } from "../features/incident/choice/incident-choice.tsx"
 import { RealOutages } from "../features/incident/choice/real-outages.tsx";
 import { SubjectStart } from "../features/incident/choice/subject-start.tsx";
 import { incidentsText } from "../features/incident/text/incidents.ts";
-
-const Incident = lazy(async () => ({ default: (await import("../features/incident/incident.tsx")).Incident }));
+import { LazyIncident } from "../features/incident/lazy-incident.ts";
 
 /** Offers generated incidents. The one that the address names fills the window. */
 export default function IncidentsPage(): ReactNode {
@@ -33,7 +32,7 @@ export default function IncidentsPage(): ReactNode {
         ) : (
           <LoadBoundary isRequested>
             <Suspense fallback={<DrawStatus state="busy" />}>
-              <Incident key={id} id={id} />
+              <LazyIncident key={id} id={id} />
             </Suspense>
           </LoadBoundary>
         )}

@@ -47,6 +47,8 @@ export interface Handlers {
   readonly year: typeof serveYear;
   /** Sets a lab's cluster up in advance. The `start` that follows tries again, and reports a failure. */
   readonly boot: (lab: string) => void;
+  /** Loads the code and the data of a lab, which a generated one has much of. */
+  readonly load: (lab: string) => void;
   readonly believe: (args: { lab: string; submission: Submission; belief: string }) => MisconceptionOutcome;
   readonly judge: (args: { run: QuestionRun; answer: string }) => JudgedAnswer;
   readonly completeInQuiz: (args: { run: QuestionRun; text: string }) => Completion;
@@ -75,6 +77,7 @@ export const HANDLERS: Handlers = {
   explore: serve,
   year: serveYear,
   boot: (lab) => void catchLoadFailure(() => bootedWorld(findLab(lab))),
+  load: (lab) => void catchLoadFailure(() => findLab(lab)),
   believe: ({ lab, submission, belief }) => runBelief(lab, submission, belief),
   judge: ({ run, answer }) => serveJudge(run, answer),
   completeInQuiz: ({ run, text }) => completeAnswer(run, text),

@@ -1,5 +1,5 @@
 import { useLocation } from "@docusaurus/router";
-import { lazy, type ReactNode, Suspense, useState } from "react";
+import { type ReactNode, Suspense, useState } from "react";
 import type { Assignment } from "../../assignment/assignment.ts";
 import { useLinkedId } from "../../ui/addresses.ts";
 import { AssignedLabs } from "../../ui/assigned-work.tsx";
@@ -7,8 +7,7 @@ import { offerLevels, seriesOf } from "../../ui/contents/series.ts";
 import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
 import { SeriesRunner } from "../lab/series.tsx";
 import type { KnownLab } from "./labels.ts";
-
-const Incident = lazy(async () => ({ default: (await import("../incident/incident.tsx")).Incident }));
+import { LazyIncident } from "../incident/lazy-incident.ts";
 
 interface Props {
   readonly assignment: Assignment;
@@ -30,7 +29,7 @@ export function OpenedWork({ assignment, labs }: Props): ReactNode {
       {incident === undefined ? null : (
         <LoadBoundary isRequested>
           <Suspense>
-            <Incident key={incident} id={incident} />
+            <LazyIncident key={incident} id={incident} />
           </Suspense>
         </LoadBoundary>
       )}

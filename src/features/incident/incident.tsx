@@ -2,6 +2,7 @@ import Link from "@docusaurus/Link";
 import type { IncidentTicket } from "@workbook/labs";
 import { type ReactNode, use, useEffect } from "react";
 import { keepCheckerAhead } from "../../runtime/client/keep-checker-ahead.ts";
+import { bootCluster, preloadParts } from "../../runtime/client/new-worker.ts";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { AssignedLabs } from "../../ui/assigned-work.tsx";
 import { Failure } from "../../workbench/practice/draw-status.tsx";
@@ -22,7 +23,11 @@ import "./incident.lazy.css";
 
 /** An incident over the whole window, from its ticket to its postmortem. */
 export function Incident({ id }: { readonly id: string }): ReactNode {
-  const { reply } = useReply("openIncident", id);
+  const { reply } = useReply("openIncident", id, ({ card, ticket }) => {
+    if (ticket === undefined) return;
+    preloadParts(card.parts);
+    bootCluster(id);
+  });
   return (
     <FullWindow id={id}>
       {reply?.kind === "card" && reply.ticket !== undefined ? (

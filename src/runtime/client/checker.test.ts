@@ -72,7 +72,11 @@ test("later commands wait for the cluster's start, so that the checker does not 
   checker.prepareCheck(answer().submission, new Promise((resolve) => void setTimeout(resolve, 1000, ["start"])));
   checker.prepareCheck(answer("kubectl get pods").submission);
   await vi.advanceTimersByTimeAsync(2000);
-  expect(workers[0].received.map(({ args }) => args.start)).toEqual([["start"], undefined]);
+  expect(workers[0].received.map(({ method, args }) => [method, args.start])).toEqual([
+    ["load", undefined],
+    ["prepareCheck", ["start"]],
+    ["prepareCheck", undefined],
+  ]);
 });
 
 test("a checker lends its worker while that applies commands, so that no other repeats them", async () => {

@@ -76,6 +76,8 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       // The worker remembers one history of commands, which the warm-up would replace with the solution's.
       isWarm = true;
       const own = ownWorker();
+      // The other worker takes seconds to simulate the start.
+      if (start !== undefined) void own.call("load", lab);
       preparation = preparation.then(async () => {
         void own.call("prepareCheck", { lab, submission, start: await start }, { secondsMax: CHECK_SECONDS_MAX });
       });

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import { callOnce } from "../../runtime/client/call-once.ts";
 import type { Methods } from "../../runtime/client/engine-worker.ts";
 import type { ArgsOf, Failure, ResultOf } from "../../runtime/protocol/calls.ts";
@@ -24,19 +24,27 @@ export function keepReply<Method extends PracticeMethod>(
   replies.set(JSON.stringify([method, args]), reply);
 }
 
-/** Calls a worker, unless `args` is undefined, and returns the progress and then the reply. */
+/**
+ * Calls a worker, unless `args` is undefined, and returns the progress and then the reply.
+ * @param onReply can give the worker its next job before the page renders the reply
+ */
 export function useReply<Method extends PracticeMethod>(
   method: Method,
   args: ArgsOf<Methods[Method]> | undefined,
+  onReply?: (reply: ResultOf<Methods[Method]>) => void,
 ): ReplyState<Method> {
   const key = args === undefined ? "" : JSON.stringify([method, args]);
   const [latest, setLatest] = useState<ReplyState<PracticeMethod> & { readonly key: string }>();
+  const notify = useEffectEvent((reply: unknown) => onReply?.(reply as ResultOf<Methods[Method]>));
   useEffect(() => {
     if (key === "" || replies.has(key)) return undefined;
     return callOnce(...(JSON.parse(key) as [PracticeMethod, never]), {
       onProgress: (share) => setLatest({ key, share }),
       onResult: (reply) => {
-        if (reply.kind !== "failed") replies.set(key, reply);
+        if (reply.kind !== "failed") {
+          replies.set(key, reply);
+          notify(reply);
+        }
         setLatest({ key, reply, share: 1 });
       },
     });
