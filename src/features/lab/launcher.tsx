@@ -23,7 +23,7 @@ export function StartedLab({ card, open }: { readonly card: LabCard; readonly op
         id={card.id}
         open={open}
         onReady={setReady}
-        level={isAidedLevel(first.card) ? first.card : undefined}
+        precomputed={first.card.precomputed === undefined ? undefined : first.card}
       />
       {isReady || !open.isShown ? null : <first.FirstFrame card={first.card} open={open} />}
     </>
@@ -79,13 +79,13 @@ interface LoadedStudio extends StudioModule {
 type Props = Omit<ComponentProps<typeof Studio>, keyof LoadedStudio> & {
   /** The id of a lab, or of a chapter's cluster. */
   readonly id: string;
-  /** The card of a level before the finale. */
-  readonly level?: BenchCard | undefined;
+  /** The card of a lab whose beginning is precomputed. */
+  readonly precomputed?: BenchCard | undefined;
 };
 
 /** Loads and shows `Studio`, the running lab. */
-export function LazyStudio({ id, level, ...props }: Props): ReactNode {
-  const loaded = useLoaded(() => (level === undefined ? loadForLab(id) : loadForLevel(level)));
+export function LazyStudio({ id, precomputed, ...props }: Props): ReactNode {
+  const loaded = useLoaded(() => (precomputed === undefined ? loadWhileBooting(id) : loadScreen(precomputed)));
   if (loaded === undefined) return null;
   return (
     <Suspense>
@@ -94,8 +94,12 @@ export function LazyStudio({ id, level, ...props }: Props): ReactNode {
   );
 }
 
-/** A level's beginning is precomputed, so the engine's download waits until its screen is there. */
-async function loadForLevel(card: BenchCard): Promise<LoadedStudio> {
+/** The lab can be used without the engine, whose download therefore waits until the screen is there. */
+async function loadScreen(card: BenchCard): Promise<LoadedStudio> {
+  if (!isAidedLevel(card)) {
+    const studio = await loadStudio();
+    return { Studio: studio.Studio, Screen: studio.LabScreen, card };
+  }
   const [studio, { LevelScreen }] = await Promise.all([
     import(/* webpackChunkName: "level" */ "./screens/studio.tsx"),
     import(/* webpackChunkName: "level" */ "./screens/level-screen.tsx"),
@@ -103,8 +107,8 @@ async function loadForLevel(card: BenchCard): Promise<LoadedStudio> {
   return { Studio: studio.Studio, Screen: LevelScreen, card };
 }
 
-/** The cluster of a lab or a chapter boots while its code loads. */
-async function loadForLab(id: string): Promise<LoadedStudio> {
+/** The cluster of a stage or a chapter boots while its code loads. */
+async function loadWhileBooting(id: string): Promise<LoadedStudio> {
   bootCluster(id);
   const [studio, card] = await Promise.all([loadStudio(), loadCardAndView(id)]);
   // Only a chapter's cluster has `steps`, which are its blocks of code.

@@ -1,6 +1,6 @@
 import { labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { precomputeLevel } from "../../tools/site-data/precompute-level.ts";
+import { precomputeLab } from "../../tools/site-data/precompute-lab.ts";
 import { createHost } from "../../workbench/worker/host.ts";
 import { startAutosave } from "../storage/autosave.ts";
 import type { SavedMoment } from "../storage/moment-store.ts";
@@ -18,7 +18,7 @@ async function open() {
   const store = createStore();
   const messages: (() => void)[] = [];
   let host: ReturnType<typeof createHost>;
-  const cluster = startPrecomputed(precomputeLevel(labOf(LAB)!), store, ({ dispatch }): Cluster => {
+  const cluster = startPrecomputed(precomputeLab(labOf(LAB)!), store, ({ dispatch }): Cluster => {
     host = createHost(dispatch);
     messages.push(() => host.receive({ kind: "start", lab: LAB, files: {} }));
     return {

@@ -1,4 +1,4 @@
-// Stands in for a level's cluster until its worker has caught up. The worker still gets every input, so the stand-in
+// Stands in for a lab's cluster until its worker has caught up. The worker still gets every input, so the stand-in
 // only shows sooner what the worker would show anyway.
 import type { Precomputed, PrecomputedCluster } from "../protocol/precomputed.ts";
 import type { ClusterEvent, ClusterInput } from "../protocol/protocol.ts";

@@ -36,7 +36,7 @@ export function startRemote({ isGraded, isLevel = false, precomputed, ...options
   const isUntouched = (options.moment ?? options.commands ?? options.editing) === undefined;
   const cluster = precomputed && isUntouched ? startPrecomputed(precomputed, store, startWith) : startWith(store);
   // The page has the opening's evaluation already, so no request would start the checker before the first move.
-  if (precomputed !== undefined) checker.warmUp();
+  if (precomputed?.evaluations[0] !== undefined) checker.warmUp();
   const writes = createWriteBuffer((path, text) => cluster.send({ kind: "write", path, text }));
   const afterWrites: Cluster = {
     send: (input) => {

@@ -1,16 +1,16 @@
 import { digest } from "@workbook/engine";
-import { demonstrationsOf, isPrediction, type Lab, stageStarter, starterOf } from "@workbook/labs";
-import { isAidedLevel } from "../../runtime/protocol/card.ts";
+import { demonstrationsOf, isPrediction, type Lab, starterOf } from "@workbook/labs";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
 import type { Precomputed } from "../../runtime/protocol/precomputed.ts";
 import type { ViewName } from "../../runtime/protocol/view-request.ts";
 import { initialOptionsOf } from "../../pictures/views/initial-options.ts";
 import { openingViewAmong, viewsOfCard } from "../../workbench/cluster/lab-views.ts";
+import { bootedWorld } from "../../workbench/worker/boot.ts";
 import { evaluateNow } from "../../workbench/worker/evaluate.ts";
 import { liveDrawing } from "../../pictures/worker/lab-picture/live.ts";
 import { hasEtcdMembers } from "../../runtime/simulation/lab-state.ts";
 import { viewDataOf } from "../../pictures/worker/views/view-data.ts";
-import { openingPictureOf, precomputeLevel } from "./precompute-level.ts";
+import { openingPictureOf, precomputeLab } from "./precompute-lab.ts";
 
 /** The view that a lab opens with, and that view's data, which holds no prose. */
 export interface FirstFrame {
@@ -25,11 +25,12 @@ export interface FirstFrame {
 export function firstFrameOf(lab: Lab): FirstFrame {
   const card = { views: lab.views, kind: lab.kind, demonstrations: demonstrationsOf(lab.id) };
   const views = viewsOfCard(card, hasEtcdMembers({ topology: lab.cluster }));
-  const { world } = stageStarter(lab);
+  const world = bootedWorld(lab);
   const view = openingViewAmong(views);
   const request = { name: view, options: initialOptionsOf(view, lab.id) };
   const data = viewDataOf({ start: world, now: world, history: () => [world] }, request);
-  const precomputed = isAidedLevel(lab) ? precomputeLevel(lab) : undefined;
+  // A stage begins with the learner's own project.
+  const precomputed = lab.stage === undefined ? precomputeLab(lab) : undefined;
   const picture = precomputed === undefined ? liveDrawing(lab, [world]) : openingPictureOf(precomputed);
   const isLevel = lab.level !== undefined;
   const firstPicture = isLevel ? (picture ?? drawStarterRun(lab)) : picture;

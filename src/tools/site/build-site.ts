@@ -14,7 +14,7 @@ import { bundleClient, bundleRenderer, loadLanguage, renderPages } from "./docus
 import { emptyPage } from "./empty-page.ts";
 import { finishLanguage, shareAssets, writeServiceWorker } from "./finish-site.ts";
 import { buildInOrder, type BundledLanguage } from "./language-order.ts";
-import { addLevelPreloads } from "./level-preloads.ts";
+import { addLabPreloads } from "./lab-preloads.ts";
 import { siteLanguages } from "./site-languages.ts";
 import { siteOutput } from "./site-output.ts";
 import type { BuildMessage, BuildRequest } from "./unfinished-site.ts";
@@ -85,7 +85,7 @@ async function bundleLanguage(language: string): Promise<BundledLanguage> {
     queue.close();
     console.log(`Rendering the pages (${language}) …`);
     await renderPages(props, renderer);
-    addLevelPreloads(props.outDir, props.i18n.localeConfigs[props.i18n.defaultLocale]?.baseUrl ?? "/", client, fetched);
+    addLabPreloads(props.outDir, props.i18n.localeConfigs[props.i18n.defaultLocale]?.baseUrl ?? "/", client, fetched);
     finishLanguage({ ...props, assets }, language, props.i18n.locales);
     await send({ kind: "finished", directory });
   };

@@ -43,12 +43,13 @@ test("the list of first clicks has what each series' first picture offers", asyn
   await expect(`${JSON.stringify(clicks, undefined, 2)}\n`).toMatchFileSnapshot("./first-clicks.snapshot.json");
 });
 
-const compared = gradesKnownAnswers() ? labs.filter(isAidedLevel) : firstLevels;
+const SAMPLE = ["probes/slow-starter", "first-steps/run-a-pod"].map((id) => labOf(id)!);
+const compared = [...(gradesKnownAnswers() ? labs.filter(({ level }) => level) : firstLevels), ...SAMPLE];
 
 test.each(compared.map(({ id }) => id))("each precomputed result of %s equals the live one", async (id) => {
   const lab = labOf(id)!;
   const { start, commands, evaluations } = precomputedOf(lab);
-  if (lab.level!.number === 1) expect(evaluations.length).toBeGreaterThan(2);
+  if (lab.level?.number === 1) expect(evaluations.length).toBeGreaterThan(2);
   for (const { request, outcome } of evaluations) {
     const real = await play(lab, request.submission, true);
     const shown = await play(lab, request.submission, false);
@@ -65,7 +66,8 @@ test.each(compared.map(({ id }) => id))("each precomputed result of %s equals th
     if (line !== undefined) session.command(line);
     while (session.state().frame!.lastCommand === "running") session.pass(100);
     const drawn = await session.picture([]);
-    const picture: unknown = drawn.kind === "data" && !drawsRun(lab) ? JSON.parse(drawn.json) : null;
+    const picture: unknown =
+      drawn.kind === "data" && !(isAidedLevel(lab) && drawsRun(lab)) ? JSON.parse(drawn.json) : null;
     expect(asSent({ frame: session.state().frame, output: transcript.text, picture })).toEqual(cluster);
   }
 });

@@ -1,13 +1,14 @@
-// Plays the beginning of a level with the code of the page and its worker: see `Precomputed`.
+// Plays the beginning of a lab with the code of the page and its worker: see `Precomputed`.
 import { type Finding, type Lab, labs, pointsOf, words } from "@workbook/labs";
 import { benchCard } from "../../cards/lab-cards.ts";
 import { bindPicture, pathOfLevel } from "../../features/lab/model/editing/bindings.ts";
 import { guessFailureOrder } from "../../features/lab/model/evaluator/evaluator-requests.ts";
+import { canShowTestRun } from "../../features/lab/model/evaluator/run-request.ts";
 import { selectSubmission } from "../../features/lab/model/grade/submission.ts";
 import type { Target } from "../../pictures/drawings/contract.ts";
 import { listMoves } from "../../pictures/explorable/explorable-rules.ts";
 import { createStore } from "../../runtime/client/store.ts";
-import { type BenchCard, drawsRun } from "../../runtime/protocol/card.ts";
+import { type BenchCard, drawsRun, isAidedLevel } from "../../runtime/protocol/card.ts";
 import type { Evaluated } from "../../runtime/protocol/evaluation.ts";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
 import type { Precomputed, PrecomputedCluster, PrecomputedEvaluation } from "../../runtime/protocol/precomputed.ts";
@@ -19,7 +20,7 @@ import firstClicks from "./first-clicks.snapshot.json" with { type: "json" };
 
 /**
  * By level, the parts of its untouched picture that can be clicked. Only the drawing's component knows them, so the
- * list is a snapshot of `precompute-level.test.ts`, which `npm test -- PATH -u` rewrites. It has the first level of each
+ * list is a snapshot of `precompute-lab.test.ts`, which `npm test -- PATH -u` rewrites. It has the first level of each
  * series, which most links lead to.
  */
 const FIRST_CLICKS: Readonly<Record<string, readonly Target[]>> = firstClicks;
@@ -30,11 +31,14 @@ const STEP_MILLIS = 100;
 /** A command that needs more steps than this is left to the worker. */
 const STEPS_MAX = 100;
 
-export function precomputeLevel(lab: Lab): Precomputed {
+export function precomputeLab(lab: Lab): Precomputed {
   const card = benchCard(lab, words, pointsOf(lab), labs);
   const start = playCommand(card, undefined);
   if (start === undefined) throw new Error(`the cluster of ${lab.id} does not start`);
+  // An ordinary lab's grade can take a thousand runs, and its page shows none at the start.
+  if (lab.level === undefined) return { start, commands: {}, evaluations: [] };
   const opening = evaluateWork(card, start.frame, undefined);
+  if (!isAidedLevel(lab)) return { start, commands: {}, evaluations: [opening] };
   const { lines, texts } = listFirstMoves(card, start.picture ?? drawingIn(opening.outcome));
   const commands = lines.flatMap((line) => {
     const played = playCommand(card, line);
@@ -46,9 +50,9 @@ export function precomputeLevel(lab: Lab): Precomputed {
   return { start, commands: Object.fromEntries(commands), evaluations: [opening, ...evaluations] };
 }
 
-/** The picture that a level opens with: its cluster, or else the test run of its starter. */
+/** The picture that a lab opens with: its cluster, or else the test run of its starter. */
 export function openingPictureOf({ start, evaluations: [opening] }: Precomputed): LabDrawing | undefined {
-  return start.picture ?? drawingIn(opening.outcome);
+  return start.picture ?? (opening && drawingIn(opening.outcome));
 }
 
 function drawingIn({ drawing }: Evaluated): LabDrawing | undefined {
@@ -70,7 +74,7 @@ function listFirstMoves(card: BenchCard, picture: LabDrawing | undefined): Recor
   return { lines: [...lines], texts: [...texts] };
 }
 
-/** Starts the level's cluster, and runs the line in it, if there is one. Undefined if that does not end soon. */
+/** Starts the lab's cluster, and runs the line in it, if there is one. Undefined if that does not end soon. */
 function playCommand(card: BenchCard, line: string | undefined): PrecomputedCluster | undefined {
   const store = createStore();
   const host = createHost(store.dispatch);
@@ -87,7 +91,7 @@ function playCommand(card: BenchCard, line: string | undefined): PrecomputedClus
   }
   const { frame, error } = store.state();
   if (error !== undefined) throw new Error(`${card.id}: ${error}`);
-  const drawn = drawsRun(card) ? undefined : host.queries.picture([]);
+  const drawn = isAidedLevel(card) && drawsRun(card) ? undefined : host.queries.picture([]);
   const picture = drawn?.kind === "data" ? (JSON.parse(drawn.json) as LabDrawing | null) : null;
   return frame && { frame, output, picture };
 }
@@ -103,7 +107,7 @@ function evaluateWork(
     answers: {},
     commands: typed,
   });
-  const picture = drawsRun(card) ? { order: guessFailureOrder(card), starterFailure, seen } : undefined;
+  const picture = canShowTestRun(card) ? { order: guessFailureOrder(card), starterFailure, seen } : undefined;
   const request = { submission, picture };
   return { request, outcome: evaluateNow(card.id, request) };
 }
