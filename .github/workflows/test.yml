@@ -10,7 +10,27 @@ permissions:
   contents: read
 
 jobs:
+  build:
+    runs-on: ubuntu-latest
+    container:
+      image: node:26-bookworm
+      options: --init
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
+      - run: .ci/run --no-tests
+      # The tests read the build's simulations too.
+      - run: tar -cf site.tar build .cache/simulations
+      - uses: actions/upload-artifact@v7
+        with:
+          name: site
+          path: site.tar
+          retention-days: 1
+
   test:
+    needs: build
     strategy:
       fail-fast: false
       matrix:
@@ -25,6 +45,10 @@ jobs:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/download-artifact@v8
+        with:
+          name: site
+      - run: tar -xf site.tar && rm site.tar
       - run: .ci/run --all --shard ${{ matrix.shard }}/6
       - if: failure()
         uses: actions/upload-artifact@v7

@@ -32,7 +32,7 @@ function partsOf(bench: Locator, role: "slider" | "button"): Locator {
   return bench.locator(".lab-outcome .lab-picture").getByRole(role);
 }
 
-test("a drag edits the file, wins when it ends, and Enter opens the next level", async ({ page }) => {
+test("a drag edits the file, wins when it ends, and Enter opens the next level @main", async ({ page }) => {
   const [first, second] = allSeries.get("termination")!;
   const bench = await openLab(page, embedPath, first!.id);
   const file = bench.locator(".wb-text");

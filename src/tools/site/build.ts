@@ -39,15 +39,23 @@ export async function ensureBuilt(
   if (isBuilt(digest)) return;
   observer.onLine("Building the site …");
   rmSync(stamp, { force: true });
-  // Node.js has a `localStorage` too, and would warn when a page that is rendered asks for it.
-  const args = [...NODE_FLAGS, ...HEAP_FLAGS, "--no-webstorage", "src/tools/site/build-site.ts"];
-  if (readersDirectory !== undefined) args.push(readersDirectory);
+  const { args, env } = siteProcess("src/tools/site/build-site.ts", readersDirectory);
   // The bundler's cache keeps the addresses in a style sheet, whichever base they have.
   const cache = (process.env["BASE_URL"] ?? "/") === "/" ? {} : { DOCUSAURUS_NO_PERSISTENT_CACHE: "true" };
-  const code = await runWithLines(process.execPath, args, observer, { ...nodeEnv(), ...cache, NODE_ENV: "production" });
+  const code = await runWithLines(process.execPath, args, observer, { ...env, ...cache });
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(siteOutput(root));
   writeFileSync(stamp, digest);
+}
+
+/** How to start a program that bundles the site. */
+export function siteProcess(
+  program: string,
+  argument?: string,
+): { readonly args: readonly string[]; readonly env: Record<string, string> } {
+  // Node.js has a `localStorage` too, and would warn when a page that is rendered asks for it.
+  const args = [...NODE_FLAGS, ...HEAP_FLAGS, "--no-webstorage", program];
+  return { args: argument === undefined ? args : [...args, argument], env: { ...nodeEnv(), NODE_ENV: "production" } };
 }
 
 /** Whether build/ matches the sources and the settings. */

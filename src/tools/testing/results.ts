@@ -58,7 +58,7 @@ export function failure(file: string, message: string): TestFileResult {
 }
 
 /** Leaves out a last line that an interruption has cut off. */
-function readJournal(journal: string): readonly TestFileResult[] {
+export function readJournal(journal: string): readonly TestFileResult[] {
   const lines = existsSync(journal) ? readFileSync(journal, "utf8").split("\n").slice(0, -1) : [];
   return lines.map((line) => JSON.parse(line) as TestFileResult);
 }

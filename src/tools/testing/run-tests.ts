@@ -7,9 +7,11 @@ import { ensureChromium } from "../install/chromium.ts";
 import { ensureBuilt, isBuilt } from "../site/build.ts";
 import { main, PlainError, root, timed } from "../run.ts";
 import { type Options, parseOptions } from "./options.ts";
+import { showProgress } from "./progress.ts";
 import { fingerprint, isCheckout } from "./repository.ts";
 import { describeTimes, failure, type TestFileResult, summarize } from "./results.ts";
-import { inPlaywright, inVitest } from "./stages.ts";
+import { inPlaywright, inVitest, journalOf, type Stage } from "./stages.ts";
+import { serveOnDemand } from "./test-site.ts";
 import { listTestFiles, NEED_UNIX_SHELL, TAGS } from "./tiers.ts";
 
 const temporary = mkdtempSync(join(tmpdir(), "workbook-test-"));
@@ -32,27 +34,42 @@ async function runTier({ tier, shard, isFresh }: Options): Promise<readonly Test
     throw new PlainError("These tests need Git and a clone that you own. npm test needs neither.");
   const directory = tier === "all" ? openJournals(isFresh) : temporary;
   // The browser tests come last, so the reader would otherwise learn of a problem only after minutes.
-  await ensureChromium().catch((error: Error) =>
+  const chromium = ensureChromium().catch((error: Error) =>
     console.error(`${error.message}\nThe other tests run in the meantime.`),
   );
-  // The main tier's browser tests need no translation.
-  if (tier === "main" && !isBuilt()) process.env["SITE_LANGUAGES"] ??= "en";
-  await timed("site", ensureBuilt);
+  // In the longer tiers, some tests of modules read the built site too.
+  if (tier !== "main") await timed("site", ensureBuilt);
 
   process.env["TEST_TIER"] = tier;
   const { content, modules, browser } = listTestFiles(tier, shard);
   const skipped = process.platform === "win32" ? NEED_UNIX_SHELL : [];
   for (const file of skipped) console.log(`Skipped, because it needs a Unix shell: ${file}`);
   const runnable = modules.filter((file) => !skipped.includes(file));
+  const planned = Object.entries({ modules: runnable, labs: content, browser });
+  using _progress = isQuiet
+    ? showProgress(planned.map(([name, files]) => ({ name, files, journal: journalOf(directory, name) })))
+    : undefined;
   // The labs and chapters do not depend on real time, so they get the time in which the other stages leave a core idle.
-  const background = inVitest({ name: "labs and chapters", directory, files: content, isQuiet: true });
+  const background = inVitest({ name: "labs", directory, files: content, isQuiet: true });
+  const ofModules = await inVitest({ name: "modules", directory, files: runnable, isQuiet });
+  await chromium;
+  const inBrowser = { name: "browser", directory, files: browser, isQuiet, args: ["--grep", TAGS[tier]] };
   const stages = {
-    modules: await inVitest({ name: "modules", directory, files: runnable, isQuiet }),
-    browser: await inPlaywright({ name: "browser", directory, files: browser, isQuiet, args: ["--grep", TAGS[tier]] }),
-    "labs and chapters": await background,
+    modules: ofModules,
+    browser: await (tier !== "main" || isBuilt() ? inPlaywright(inBrowser) : withoutBuild(inBrowser)),
+    labs: await background,
   };
   if (!isQuiet) for (const [name, results] of Object.entries(stages)) console.log(describeTimes(name, results));
   return Object.values(stages).flat();
+}
+
+async function withoutBuild(stage: Stage): Promise<readonly TestFileResult[]> {
+  try {
+    using site = await timed("pages", () => serveOnDemand(temporary));
+    return await inPlaywright(stage, { E2E_URL: site.url });
+  } catch (error) {
+    return [failure(stage.name, (error as Error).message)];
+  }
 }
 
 /** @returns the directory with the journals of the current sources */

@@ -5,7 +5,7 @@ import { ensureChromium } from "../install/chromium.ts";
 import { root, run, timed } from "../run.ts";
 import { completeStage, failure, type TestFileResult } from "./results.ts";
 
-interface Stage {
+export interface Stage {
   readonly name: string;
   /** Gets its journal. */
   readonly directory: string;
@@ -34,21 +34,29 @@ export async function inVitest(stage: Stage): Promise<readonly TestFileResult[]>
     : [...results, failure(name, `These files did not run:\n${missing.join("\n")}`)];
 }
 
-export function inPlaywright(stage: Stage): Promise<readonly TestFileResult[]> {
-  return runStage(stage, async (outstanding, env, output) => {
+/** `env` is for the tests. */
+export function inPlaywright(
+  stage: Stage,
+  env: Readonly<Record<string, string>> = {},
+): Promise<readonly TestFileResult[]> {
+  return runStage(stage, async (outstanding, stageEnv, output) => {
     const reporters = `--reporter=list,${join(import.meta.dirname, "playwright-reporter.ts")}`;
     // A continued run may be left with files that have only weekly tests.
     const options = ["--config", "test/e2e", "--pass-with-no-tests", reporters, ...(stage.args ?? [])];
     const playwright = [join(root, "node_modules/@playwright/test/cli.js"), "test", ...options, ...outstanding];
-    return run(process.execPath, playwright, { ...env, CHROMIUM: await ensureChromium() }, output);
+    return run(process.execPath, playwright, { ...env, ...stageEnv, CHROMIUM: await ensureChromium() }, output);
   });
+}
+
+export function journalOf(directory: string, stage: string): string {
+  return join(directory, `${stage}.jsonl`);
 }
 
 async function runStage(
   { name, directory, files, isQuiet }: Stage,
   runner: (outstanding: readonly string[], env: Record<string, string>, output?: number) => Promise<number>,
 ): Promise<readonly TestFileResult[]> {
-  const journal = join(directory, `${name}.jsonl`);
+  const journal = journalOf(directory, name);
   const log = join(directory, `${name}.log`);
   const output = isQuiet ? openSync(log, "w") : undefined;
   const start = (outstanding: readonly string[]): Promise<number> =>

@@ -13,10 +13,9 @@ function filesOf(line: string): readonly string[] {
 
 test.each([
   ["engine/api/new.test.ts", "main"],
-  ["test/sessions/new.test.tsx", "main"],
+  ["test/sessions/new.test.tsx", "ci"],
   ["labs/chapters/probes/new/verdicts.txt", "main"],
   ["labs/chapters/packet/new/verdicts.txt", "main"],
-  ["docs/book/probes.mdx", "main"],
   ["labs/chapters/audit/new/verdicts.txt", "ci"],
   ["docs/book/audit.mdx", "ci"],
   ["test/compatibility/new.test.ts", "ci"],

@@ -13,9 +13,7 @@ const CENTRAL_CHAPTERS = "{components,etcd,pods,cni,ip-classes,load-balancing,pr
 export const PATHS: readonly (readonly [string, Tier])[] = [
   ["**/*.slow.test.{ts,tsx}", "all"],
   [`labs/chapters/${CENTRAL_CHAPTERS}/**`, "main"],
-  [`docs/book/${CENTRAL_CHAPTERS}.mdx`, "main"],
-  ["{test/labs/blind-play,src/tools/worker/size-budget}.test.ts", "ci"],
-  ["test/{book,labs,sessions,site,structure,translations}/**", "main"],
+  ["src/tools/worker/size-budget.test.ts", "ci"],
   ["{docs/book,labs/chapters,src/cli/serve,src/cli/threads,test}/**", "ci"],
 ];
 
@@ -49,7 +47,7 @@ export interface Shard {
 
 export function listTestFiles(tier: Tier, { number, count }: Shard = { number: 1, count: 1 }): TestFiles {
   const isInTier = (file: string): boolean => TIERS.indexOf(tierOf(file)) <= TIERS.indexOf(tier);
-  // Playwright loads each file that it gets, and most need the site in both languages, which `npm test` does not build.
+  // Playwright loads each file that it gets, and most need the built site, which `npm test` does not make.
   const hasTag = (file: string): boolean => new RegExp(TAGS[tier]).test(readFileSync(join(ROOT, file), "utf8"));
   const isInShard = (_: string, index: number): boolean => index % count === number - 1;
   return {
