@@ -15,7 +15,7 @@ import { specs } from "./play.ts";
 const THRESHOLDS = {
   "hook-waits-for-the-proxy": "3 s or more: No request fails",
   "grace-runs-out": "9 s or more: All orders saved",
-  "free-bits": "/26 or more: Left to the gateway",
+  "free-bits": "/26 or more: Handed to the gateway",
 };
 
 const cards = new Map([...specs].flatMap(([id, spec]) => (spec.handle === undefined ? [] : [[id, cardOf(spec)]])));
