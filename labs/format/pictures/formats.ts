@@ -252,7 +252,7 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   answers: ["pod", "names", "servers"],
   blocks: [],
   cards: ["rows", "tones", "phrases", "shown"],
-  chain: ["node", "port", "sent", "showsOdds"],
+  chain: ["node", "port", "sent", "showsOdds", "service"],
   copies: ["passwords", "places"],
   distance: ["cities", "label", "axisMillis"],
   duties: ["running", "killed", "assigned", "port"],
@@ -272,6 +272,7 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   sites: ["cities", "control", "lost"],
   spread: ["proxy", "service", "notes", "servers", "only"],
   terminal: ["lines", "from"],
+  usage: ["deployment", "target"],
   wiring: [],
   zones: ["control"],
 };

@@ -57,6 +57,7 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   switchboard: () => import("./control-plane/switchboard/drawing.tsx"),
   terminal: () => import("./general/terminal/drawing.tsx"),
   trials: () => import("./security/trials/drawing.tsx"),
+  usage: () => import("./workloads/usage/drawing.tsx"),
   versions: () => import("./control-plane/versions/drawing.tsx"),
   vitals: () => import("./pods/vitals/drawing.tsx"),
   webhooks: () => import("./security/webhooks/drawing.tsx"),

@@ -80,6 +80,7 @@ import { switchboardReader } from "./control-plane/switchboard/reader.ts";
 import { terminalReader } from "./general/terminal/reader.ts";
 import { trialsReader } from "./security/trials/reader.ts";
 import { upgradeReader } from "./control-plane/upgrade/reader.ts";
+import { usageReader } from "./workloads/usage/reader.ts";
 import { versionsReader } from "./control-plane/versions/reader.ts";
 import { vitalsReader } from "./pods/vitals/reader.ts";
 import { volumesReader } from "./storage/volumes/reader.ts";
@@ -170,6 +171,7 @@ export const READERS: Readonly<Record<string, object>> = {
   terminal: terminalReader,
   trials: trialsReader,
   upgrade: upgradeReader,
+  usage: usageReader,
   versions: versionsReader,
   vitals: vitalsReader,
   volumes: volumesReader,

@@ -1,7 +1,8 @@
 // Reads the switchboard drawing, in which the learner stops and starts the components of Kubernetes. It finds which
 // components run, how far each Pod of one application has come, and whether requests to its Service are served.
-import { objectAt, objectsIn, type RelayView, type Stored, trace, viewFacts, type World } from "@workbook/engine";
+import { objectAt, objectsIn, type RelayView, type Stored, viewFacts, type World } from "@workbook/engine";
 import type { PictureResult, PictureRun, Reader } from "../../contract.ts";
+import { isStopped } from "../../reading/processes.ts";
 import type { Component } from "./components.ts";
 import { isGoalReached } from "./is-goal-reached.ts";
 import type { Switchboard, SwitchboardOptions } from "./model.ts";
@@ -49,7 +50,7 @@ function readSwitchboard(run: PictureRun, options: SwitchboardOptions): PictureR
     workers: [now, ...otherWorkers].map(({ name, cpus }) => ({ name, cpus, isReady: isNodeReady(run, name) })),
     components: hidesStates ? hideStates(components, atStart, run, app) : components,
     links,
-    isRuntimeStopped: isRuntimeStopped(world, node),
+    isRuntimeStopped: isStopped(world, `${node}/containerd`),
     // `sight` has a cover for each fact that the learner has yet to look up.
     hidesCpus: sight.coverOf("cpus") !== undefined,
     firstPods: atStart.pods.map(({ name }) => name),
@@ -92,12 +93,4 @@ function readOtherWorkers(world: World, options: SwitchboardOptions): readonly W
 function isNodeReady(run: PictureRun, name: string): boolean {
   const node = objectAt(lastWorldWithObjects(run), { plural: "nodes", name }) as Stored.Node | undefined;
   return node?.status?.conditions?.some(({ type, status }) => type === "Ready" && status === "True") === true;
-}
-
-function isRuntimeStopped(world: World, node: string): boolean {
-  // The trace is the simulation's log, which has lines such as ProcessStarted and ProcessStopped.
-  const lastChange = trace(world).findLast(
-    ({ actor, reason }) => actor === `${node}/containerd` && reason.startsWith("Process"),
-  );
-  return lastChange !== undefined && lastChange.reason !== "ProcessStarted";
 }

@@ -1,28 +1,23 @@
 // Connections fall down a list of rules, and turn off at the first one that matches.
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
-import type { Point } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { NARROW } from "../../kit/canvas/canvas.tsx";
 import { Sheet } from "../../kit/canvas/sheet.tsx";
 import { progress } from "../../kit/layout/motion.ts";
 import { Badge, Pod, Request } from "../../kit/shapes/shapes.tsx";
 import { Cable, INK, Label, leadingPart } from "../../kit/shapes/strokes.tsx";
+import { type ChainLayout, layOutChain, RULE_HEIGHT } from "./layout.ts";
 import type { ChainOptions, ChainPicture, ChainRule } from "./reader.ts";
+import { Slice } from "./slice.tsx";
 
-const HEIGHT = 316;
-const ROW = { first: 66, pitch: 72 };
-const ENTRY_Y = 12;
-const RULE = { height: 34, padding: 12 };
+const RULE_PADDING = 10;
 const POD = { radius: 17, nameDrop: 29, badgeOffset: 14 };
-const PILE = { columns: 10, radius: 4.2 };
+const DOT_RADIUS = 4.2;
+/** So many dots of a pile lie above the middle of its row. */
+const PILE_RISE = 5;
 const STREAM = { widthMax: 26, widthMin: 2, labelGap: 20 };
-const WIDE = { width: 500, rule: 170, trunk: 42, pod: 280, pile: 322, pitch: 12, countGap: 12 };
-const PHONE = { width: 330, rule: 122, trunk: 28, pod: 172, pile: 208, pitch: 10, countGap: 2 };
 /** The share of the run in which the connections set out, and the share that each is on its way. */
 const TIMES = { departures: 0.72, trip: 0.22 };
-
-type Columns = typeof WIDE;
 
 interface Connection {
   /** The index of the rule that takes it. The row after the last rule has the unmatched ones. */
@@ -33,40 +28,38 @@ interface Connection {
 
 interface RowProps {
   readonly row: number;
-  readonly columns: Columns;
+  readonly layout: ChainLayout;
   readonly connections: readonly Connection[];
 }
 
 export function Drawing({ data, options, share }: DrawingProps<ChainPicture, ChainOptions>): ReactNode {
-  const { rules, unmatched, unlisted } = data;
+  const { rules, unmatched, unlisted, slice } = data;
+  const placing = slice === undefined ? "alone" : "beside";
   const connections = connectionsOf(data, share);
   const scene = (width: number): ReactNode => {
-    const columns = width < NARROW ? PHONE : WIDE;
-    const parts = { columns, connections };
+    const layout = layOutChain(width, placing);
+    const parts = { layout, connections };
     const rows = Array.from({ length: rules.length + (unmatched > 0 ? 1 : 0) }, (_, row) => row);
     return (
-      <g transform={`translate(${Math.max(0, width - columns.width) / 2} 0)`}>
+      <g transform={`translate(${Math.max(0, width - layout.width) / 2} 0)`}>
+        {slice && <Slice data={data} slice={slice} node={options.node} layout={layout} />}
         {rows.map((row) => (
           <Streams key={row} {...parts} row={row} />
         ))}
         {connections.map((connection, index) => (
-          <Dot key={index} {...connection} columns={columns} isLost={rules[connection.row]?.isStale ?? true} />
+          <Dot key={index} {...connection} layout={layout} isLost={rules[connection.row]?.isStale ?? true} />
         ))}
         {rules.map((rule, row) => (
           <Rule key={row} {...parts} row={row} rule={rule} showsOdds={options.showsOdds === true} />
         ))}
         {unmatched > 0 && <Unmatched {...parts} row={rules.length} />}
-        {unlisted.map((name, index) => (
-          <Unlisted key={name} name={name} x={columns.pod} y={yOf(rows.length + index)} />
+        {unlisted.map(({ pod }, index) => (
+          <Unlisted key={pod} name={pod} layout={layout} row={rows.length + index} />
         ))}
       </g>
     );
   };
-  return <Sheet height={HEIGHT}>{scene}</Sheet>;
-}
-
-function yOf(row: number): number {
-  return ROW.first + row * ROW.pitch;
+  return <Sheet height={layOutChain(Infinity, placing).height}>{scene}</Sheet>;
 }
 
 /** Each row's connections are spread evenly over the run. */
@@ -81,78 +74,80 @@ function connectionsOf({ rules, unmatched }: ChainPicture, share: number): reado
 }
 
 /** The connections that reach a row, and those that turn off there. A stream is as wide as its share of them all. */
-function Streams({ row, columns, connections }: RowProps): ReactNode {
+function Streams({ row, layout, connections }: RowProps): ReactNode {
   const reaching = connections.filter((one) => one.row >= row).length;
   const taken = connections.filter((one) => one.row === row).length;
   const widthOf = (count: number): number => Math.max(STREAM.widthMin, (STREAM.widthMax * count) / connections.length);
-  const corner = { x: columns.trunk, y: yOf(row) };
-  const top = { x: columns.trunk, y: row === 0 ? ENTRY_Y : yOf(row - 1) };
-  const labelY = row === 0 ? (ENTRY_Y + corner.y - RULE.height / 2) / 2 : (top.y + corner.y) / 2;
+  const corner = { x: layout.trunk, y: layout.yOf(row) };
+  const top = { x: layout.trunk, y: row === 0 ? layout.entryY : layout.yOf(row - 1) };
+  const labelY = row === 0 ? (layout.entryY + corner.y - RULE_HEIGHT / 2) / 2 : (top.y + corner.y) / 2;
   return (
     <>
       <Cable points={[top, corner]} width={widthOf(reaching)} />
-      <Cable points={[corner, { x: columns.pod, y: corner.y }]} width={widthOf(taken)} />
-      <Label x={columns.trunk + STREAM.labelGap} y={labelY} anchor="start" ink={INK.quiet}>
+      <Cable points={[corner, { x: layout.pod, y: corner.y }]} width={widthOf(taken)} />
+      <Label x={layout.trunk + STREAM.labelGap} y={labelY} anchor="start" ink={INK.quiet}>
         {row === 0 ? placesText.connections({ count: reaching }) : placesText.left({ count: reaching })}
       </Label>
     </>
   );
 }
 
-function Dot(props: Connection & { readonly columns: Columns; readonly isLost: boolean }): ReactNode {
-  const { row, seat, travel, columns, isLost } = props;
-  const { trunk, pod, pile, pitch } = columns;
-  const y = yOf(row);
-  const end = { x: pile + (seat % PILE.columns) * pitch, y: y + (Math.floor(seat / PILE.columns) - 0.5) * pitch };
-  const way = [{ x: trunk, y: ENTRY_Y }, { x: trunk, y }, { x: pod, y }, end];
+function Dot(props: Connection & { readonly layout: ChainLayout; readonly isLost: boolean }): ReactNode {
+  const { row, seat, travel, layout, isLost } = props;
+  const { trunk, pod, pile, pileColumns, pilePitch, entryY } = layout;
+  const y = layout.yOf(row);
+  const line = Math.floor(seat / pileColumns) - PILE_RISE / pileColumns;
+  const end = { x: pile + (seat % pileColumns) * pilePitch, y: y + line * pilePitch };
+  const way = [{ x: trunk, y: entryY }, { x: trunk, y }, { x: pod, y }, end];
   const at = leadingPart(way, travel).at(-1) ?? end;
-  return travel === 0 ? null : <Request {...at} radius={PILE.radius} color={INK.act} isLost={isLost && travel === 1} />;
+  return travel === 0 ? null : <Request {...at} radius={DOT_RADIUS} color={INK.act} isLost={isLost && travel === 1} />;
 }
 
 function Rule({ rule, showsOdds, ...place }: RowProps & Readonly<{ rule: ChainRule; showsOdds: boolean }>): ReactNode {
-  const { row, columns } = place;
+  const { row, layout } = place;
   const { address, probability, pod, isStale } = rule;
-  const y = yOf(row);
+  const y = layout.yOf(row);
   const paint = isStale ? { fill: "var(--bad-soft)", stroke: INK.bad } : { fill: INK.paper, stroke: INK.edge };
   return (
     <>
-      <rect x={1} y={y - RULE.height / 2} width={columns.rule} height={RULE.height} rx={6} {...paint} />
-      <Label x={RULE.padding} y={y} anchor="start" font="bold" ink={INK.quiet}>
+      <rect x={layout.left + 1} y={y - RULE_HEIGHT / 2} width={layout.rule} height={RULE_HEIGHT} rx={6} {...paint} />
+      <Label x={layout.left + RULE_PADDING} y={y} anchor="start" font="bold" ink={INK.quiet}>
         {row + 1}
       </Label>
-      <Label x={columns.rule - RULE.padding} y={y} anchor="end" font={showsOdds ? "bold" : "code"}>
-        {showsOdds ? placesText.takes({ percent: Math.round(100 * probability) }) : address}
+      <Label x={layout.left + layout.rule - RULE_PADDING} y={y} anchor="end" font={showsOdds ? "bold" : "code"}>
+        {showsOdds ? oddsOf(probability, row) : address}
       </Label>
-      <Pod x={columns.pod} y={y} radius={POD.radius} look={isStale ? "dashed" : "solid"} />
-      <Label x={columns.pod} y={y + POD.nameDrop} font="code" isStruck={isStale}>
+      <Pod x={layout.pod} y={y} radius={POD.radius} look={isStale ? "dashed" : "solid"} />
+      <Label x={layout.pod} y={y + POD.nameDrop} font="code" isStruck={isStale}>
         {pod}
       </Label>
-      {isStale ? <Badge kind="cross" x={columns.pod + POD.badgeOffset} y={y - POD.badgeOffset} scale={0.8} /> : null}
+      {isStale ? <Badge kind="cross" x={layout.pod + POD.badgeOffset} y={y - POD.badgeOffset} scale={0.8} /> : null}
       <Count {...place} ink={isStale ? INK.bad : INK.plain} />
     </>
   );
 }
 
-function Count({ row, columns, connections, ink }: RowProps & { readonly ink: string }): ReactNode {
+function oddsOf(probability: number, row: number): string {
+  const percent = Math.round(100 * probability);
+  if (percent === 100) return row === 0 ? placesText.takesAll() : placesText.takesRest();
+  if (percent === 50) return placesText.takesHalf();
+  return percent === 33 ? placesText.takesThird() : placesText.takes({ percent });
+}
+
+function Count({ row, layout, connections, ink }: RowProps & { readonly ink: string }): ReactNode {
   return (
-    <Label
-      x={columns.pile + PILE.columns * columns.pitch + columns.countGap}
-      y={yOf(row)}
-      anchor="start"
-      font="bold"
-      ink={ink}
-    >
+    <Label x={layout.count} y={layout.yOf(row)} anchor="start" font="bold" ink={ink}>
       {connections.filter((one) => one.row === row && one.travel === 1).length}
     </Label>
   );
 }
 
 function Unmatched(props: RowProps): ReactNode {
-  const at = { x: props.columns.pod, y: yOf(props.row) };
+  const at = { x: props.layout.pod, y: props.layout.yOf(props.row) };
   return (
     <>
       <Badge kind="cross" {...at} />
-      <Label x={at.x} y={at.y + POD.radius + PILE.radius} font="bold" ink={INK.bad}>
+      <Label x={at.x} y={at.y + POD.radius + DOT_RADIUS} font="bold" ink={INK.bad}>
         {placesText.noRuleMatches()}
       </Label>
       <Count {...props} ink={INK.bad} />
@@ -160,15 +155,19 @@ function Unmatched(props: RowProps): ReactNode {
   );
 }
 
-function Unlisted({ name, x, y }: Point & { readonly name: string }): ReactNode {
+function Unlisted({ name, layout, row }: Omit<RowProps, "connections"> & { readonly name: string }): ReactNode {
+  const { left, rule, pod } = layout;
+  const y = layout.yOf(row);
+  const box = { x: left + 1, y: y - RULE_HEIGHT / 2, width: rule, height: RULE_HEIGHT, rx: 6 };
   return (
     <>
-      <Pod x={x} y={y - PILE.radius} radius={POD.radius} />
-      <Label x={x} y={y - PILE.radius + POD.nameDrop} font="code">
-        {name}
-      </Label>
-      <Label x={x - POD.nameDrop} y={y - PILE.radius} anchor="end" font="bold" ink={INK.wait}>
+      <rect {...box} fill="none" stroke={INK.bad} strokeDasharray="3 4" />
+      <Label x={left + rule / 2} y={y} font="bold" ink={INK.bad}>
         {placesText.hasNoRule()}
+      </Label>
+      <Pod x={pod} y={y} radius={POD.radius} />
+      <Label x={pod} y={y + POD.nameDrop} font="code">
+        {name}
       </Label>
     </>
   );

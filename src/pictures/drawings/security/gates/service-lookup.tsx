@@ -11,8 +11,8 @@ import { BEATS, checksAt, gatesOn, type PlacedGate, pointOn, type GateRoad, spre
 import { Sign } from "./signs.tsx";
 import type { Gate, GateTrip } from "./trip.ts";
 
-const NARROW = { serviceInset: 88, afterGates: 24 };
-const WIDE = { serviceInset: 140, afterGates: 44 };
+const NARROW = { serviceInset: 88, afterGates: 40 };
+const WIDE = { serviceInset: 140, afterGates: 56 };
 /** It shrinks when its gates are closer than `fullPitch`. */
 const ROAD = { x: 30, y: 190, gatesFrom: 56, fullPitch: 74, scaleMin: 0.45, captionY: 230 };
 const CLIENT = { x: 24, radius: 22, iconScale: 1.5 };

@@ -142,7 +142,7 @@ function DemandLabels({ data, y, label }: PlotProps & { readonly label: string }
     const wordings = [timeLanesText.demand({ label, value }), String(value)];
     const text = wordings.find((wording) => widthOf(wording, "sans", "large") + LABEL.padding < x(to) - x(from));
     if (text === undefined) return null;
-    const needed = Math.ceil(value / data.demandPerPod);
+    const needed = value / data.demandPerPod;
     const middle = (x(from) + x(to)) / 2;
     const hasIdlePods = data.pods.some((pods) => pods.from < to && pods.to > from && pods.value > needed);
     if (needed < 1 || !hasIdlePods) return <Label key={from} x={middle} y={y(needed) - LABEL.lift} text={text} />;

@@ -1,18 +1,10 @@
 // A Deployment's Pods over time, below the number that is called for.
-import { milliValue, type Stored } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { Picture } from "../../../../runtime/protocol/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
-import { outputLinesOf } from "../../reading/commands.ts";
 import { findObject, listObjects } from "../../reading/lookup.ts";
 import { totalSeconds } from "../../reading/measures.ts";
-import {
-  type Sample,
-  type SampledRun,
-  sampleEvery,
-  sampleRun,
-  spansOf,
-  type ValueSpan,
-} from "../../reading/samples.ts";
+import { type Sample, sampleRun, spansOf, type ValueSpan } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
 
 export interface ScalingPicture {
@@ -31,8 +23,6 @@ export interface ScalingPicture {
 }
 
 const DEFAULT_WINDOW_SECONDS = 300;
-/** Rounding keeps the noise of the measurements out of the curve. */
-const CPU = { stepMillis: 5000, rounding: 50 };
 
 export const scalingReader: Reader<"scaling", ScalingPicture> = {
   read: scalingOf,
@@ -47,8 +37,12 @@ export const scalingReader: Reader<"scaling", ScalingPicture> = {
 function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<ScalingPicture> {
   if (typeof picture["podsMax"] !== "number")
     throw new Error("the scaling view needs podsMax, the height of its scale");
+  const run = sampleRun(recorded);
   const [autoscaler] = listObjects(recorded.start, "horizontalpodautoscalers");
-  const { run, demandPerPod, demandAt } = readDemand(recorded, autoscaler);
+  const external = autoscaler?.spec.metrics?.[0]?.external;
+  const demandPerPod = Number(external?.target.averageValue ?? 1);
+  const demandAt = (sample: Sample): number =>
+    external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name);
   const pods = spansOf(run, runningAt);
   const demand = spansOf(run, demandAt);
   const peak = Math.max(...pods.map(({ value }) => value));
@@ -74,36 +68,6 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
     },
     facts: { peak },
   };
-}
-
-interface Demand {
-  readonly run: SampledRun;
-  readonly demandPerPod: number;
-  readonly demandAt: (sample: Sample) => number;
-}
-
-function readDemand(recorded: RecordedRun, autoscaler: Stored.HorizontalPodAutoscaler | undefined): Demand {
-  const { external, resource } = autoscaler?.spec.metrics?.[0] ?? {};
-  if (resource !== undefined) return readCpuDemand(recorded, resource.target.averageUtilization ?? 100);
-  const run = sampleRun(recorded);
-  if (external === undefined) return { run, demandPerPod: 1, demandAt: desiredAt };
-  const demandPerPod = Number(external.target.averageValue ?? 1);
-  return { run, demandPerPod, demandAt: (sample) => metricAt(sample, external.metric.name) };
-}
-
-/** The CPU that the Deployment's Pods use together, in millicores. */
-function readCpuDemand(recorded: RecordedRun, targetPercent: number): Demand {
-  const run = sampleEvery(recorded, CPU.stepMillis);
-  const [deployment] = listObjects(recorded.start, "deployments", "default");
-  const request = milliValue(deployment?.spec.template.spec?.containers[0]?.resources?.requests?.["cpu"] ?? 0);
-  const usage = new Map(
-    run.samples.map((sample) => {
-      const lines = outputLinesOf(sample.world, `kubectl top pods -l app=${deployment?.metadata.name} --no-headers`);
-      const total = lines.reduce((sum, line) => sum + milliValue(line.split(" ")[1] ?? 0), 0);
-      return [sample, CPU.rounding * Math.round(total / CPU.rounding)];
-    }),
-  );
-  return { run, demandPerPod: (request * targetPercent) / 100, demandAt: (sample) => usage.get(sample) ?? 0 };
 }
 
 function windowsOf({ spec }: Stored.HorizontalPodAutoscaler, demand: readonly ValueSpan<number>[]): readonly Span[] {
