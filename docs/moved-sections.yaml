@@ -281,7 +281,8 @@ scheduling-methods:
   autoscaling#right-size-pods-the-vpa: [resize-a-running-pod]
 service-discovery:
   environment-variables: [whose-variables, who-comes-first, which-services-are-included, variables-are-a-snapshot]
-  coredns-and-the-corefile: [who-answers, other-zones, forward-one-zone-to-another-server, edit-the-corefile]
+  coredns-and-the-corefile: [who-answers]
+  corefile: [other-zones, forward-one-zone-to-another-server, edit-the-corefile]
   the-clusters-zone: [names, dns-names, what-stands-in-the-zone]
   when-lookups-fail: [when-nobody-answers]
   when-the-address-changes: [tune-the-cache]

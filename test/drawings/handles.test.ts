@@ -13,6 +13,7 @@ import { cardOf, readExplorable } from "../../src/tools/site-data/explorables.ts
 import { specs } from "./play.ts";
 
 const THRESHOLDS = {
+  "ferry-storm": "4 Pods or more: Below the target",
   "hook-waits-for-the-proxy": "3 s or more: No request fails",
   "grace-runs-out": "9 s or more: All orders saved",
   "free-bits": "/26 or more: Handed to the gateway",
@@ -26,6 +27,7 @@ function runsOf(id: string) {
 }
 
 test.each([
+  ["ferry-storm", [4, 5, 6]],
   ["hook-waits-for-the-proxy", [3, 4, 5]],
   ["grace-runs-out", [9, 10, 11]],
   ["free-bits", [26, 27, 28, 29]],

@@ -1,10 +1,9 @@
-// The drawings `chain`, `answers`, `outputs` and `distance`, and `scaling` with CPU, in the book's figures.
+// The drawings `chain`, `answers`, `outputs` and `distance` in the book's figures.
 import { expect, test } from "vitest";
 import type { DistancePicture } from "../../src/pictures/drawings/control-plane/distance/reader.ts";
 import type { OutputsPicture } from "../../src/pictures/drawings/general/outputs/reader.ts";
 import type { AnswersPicture } from "../../src/pictures/drawings/network/answers/reader.ts";
 import type { ChainPicture } from "../../src/pictures/drawings/network/chain/reader.ts";
-import type { ScalingPicture } from "../../src/pictures/drawings/workloads/scaling/reader.ts";
 import { run } from "./play.ts";
 
 test("a chain has kube-proxy's rules in order, with a deleted Pod and without the new one", () => {
@@ -14,7 +13,17 @@ test("a chain has kube-proxy's rules in order, with a deleted Pod and without th
     ["pod-b", "0.50", false],
     ["pod-c", "1.00", false],
   ]);
-  expect([unmatched, unlisted]).toEqual([0, ["pod-d"]]);
+  expect([unmatched, unlisted]).toEqual([0, [{ pod: "pod-d", address: "10.244.0.5" }]]);
+});
+
+test.each([
+  [1, true, true],
+  [2, true, false],
+  [3, false, true],
+])("at step %i, kube-proxy is stopped: %s, and the rules match the EndpointSlice: %s", (step, isStopped, isEqual) => {
+  const { rules, slice } = run("rules-outlive-proxy", { step }).pictures[0] as ChainPicture;
+  const isSame = rules.map(({ address }) => address).join() === slice!.addresses.toSorted().join();
+  expect([slice!.isProxyStopped, isSame]).toEqual([isStopped, isEqual]);
 });
 
 test.each([
@@ -42,7 +51,21 @@ test.each([
   expect(committedAt).toBe(replies.find(({ from }) => from === member)?.arrivesAt);
 });
 
-test("the CPU that is drawn calls for as many Pods as the HPA runs", () => {
-  const { demand, demandPerPod, pods } = run("ferry-storm").pictures[0] as ScalingPicture;
-  expect([Math.ceil(demand.at(-1)!.value / demandPerPod), pods.at(-1)!.value]).toEqual([4, 4]);
+test("a cached address fails until the next lookup that is drawn", () => {
+  const { rows, events } = run("cached-answer").pictures[0] as OutputsPicture;
+  const stale = rows[1].find(({ value }) => value.endsWith("stale"))!;
+  expect(events[1].map(({ from }) => from)).toEqual([stale.to - 30_000, stale.to]);
+});
+
+test.each([
+  [false, ["1 3", "1 2 4"]],
+  [true, ["1", "1 2 3 4"]],
+])("with fencing: %s, the two cities end with the orders %j", (fenced, orders) => {
+  const { events } = run("two-primaries", { fenced }).pictures[0] as OutputsPicture;
+  expect(events.map((row) => row.at(-1)!.value)).toEqual(orders);
+});
+
+test("the ferry's release needs both the probe and the preStop sleep", () => {
+  const [bare, probed, both] = [0, 1, 2].map((level) => Number(run("release-without-loss", { level }).values["lost"]));
+  expect([bare > probed, probed > 1, both]).toEqual([true, true, 0]);
 });

@@ -1,7 +1,7 @@
 // The chapter "Your own service" draws what the drill finds in its manifests on three days.
 import { DRILL_IDS, planDrills, runDrill } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { parse } from "yaml";
+import { parse, parseAllDocuments } from "yaml";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { blocksOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { top } from "../structure/tree.ts";
@@ -18,11 +18,15 @@ const figure = parse(blocksOf(text).find((block) => block.text.startsWith("kind:
   rows: { fields: { label: keyof typeof COLUMNS; note: string; tone: string }[] }[];
 };
 
-function planBefore(heading: string) {
+function filesBefore(heading: string): Record<string, string> {
   const blocks = blocksOf(text.slice(0, text.indexOf(`{/* #${heading} */}`))).filter(
     ({ title }) => title !== undefined,
   );
-  const plan = planDrills({ files: Object.fromEntries(blocks.map((one) => [one.title, one.changed ?? one.text])) });
+  return Object.fromEntries(blocks.map((one) => [one.title, one.changed ?? one.text]));
+}
+
+function planBefore(heading: string) {
+  const plan = planDrills({ files: filesBefore(heading) });
   if (plan.kind === "refused") throw new Error(JSON.stringify(plan.problems));
   return plan;
 }
@@ -46,4 +50,10 @@ test("Friday's manifests agree with each other, and their autoscaler covers the 
   expect(overview).toMatchObject({ contradictions: [], warnings: [], untried: [] });
   // The chapter's storm of 4 requests a second, which gets four Pods, lies in this range.
   expect(overview.workloads[0]?.autoscaling).toMatchObject([{ facts: { minRate: 2.4, maxRate: 7.2 } }]);
+});
+
+test("the complete manifest has exactly Friday's objects", () => {
+  const objectsIn = (file: string) => parseAllDocuments(file).map((document) => document.toJS());
+  const { "complete.yaml": complete, ...built } = filesBefore("troubleshooting");
+  expect(objectsIn(complete)).toEqual(Object.values(built).flatMap(objectsIn));
 });

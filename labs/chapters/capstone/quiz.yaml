@@ -110,7 +110,7 @@ review-ports:
 review-budget:
   options: [idle, shrink, maximum]
   right: idle
-  section: lose-a-node
+  section: drain
   run:
     cluster: { workers: 1 }
     commands:

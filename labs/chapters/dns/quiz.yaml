@@ -63,7 +63,7 @@ queries:
       right: 1
       misconceptions: [[4, last-dot-means-nothing]]
     - { facts: { name: db.ops }, unit: count, right: 2, misconceptions: [[1, dots-make-it-absolute]] }
-  section: packet#dns
+  section: ndots
 
 pod-name:
   kind: predict-run
@@ -81,7 +81,7 @@ new-service:
   options: [later, restart, at-once]
   right: at-once
   misconceptions: { later: zone-is-a-file, restart: restart-helps }
-  section: when-the-address-changes
+  section: corefile
 
 what-helps:
   claims: [000-17, 003-104]

@@ -58,7 +58,7 @@ no-pods:
   options: [silence, unknown, refused]
   right: refused
   misconceptions: { silence: silence-means-no-pods, unknown: silence-means-no-pods }
-  section: more-than-one-backend
+  section: chains
 
 hung:
   kind: predict-run
@@ -76,7 +76,7 @@ last-ending:
   options: [refused, still-sent, waits]
   right: still-sent
   misconceptions: { refused: terminating-gets-nothing, waits: terminating-gets-nothing }
-  section: more-than-one-backend
+  section: chains
 
 made-again:
   kind: predict-run
