@@ -25,7 +25,9 @@ export const RULE_HEIGHT = 34;
 const ALONE = { height: 316, slice: 0, left: 0, pileColumns: 10, entryY: 12, yOf: (row: number) => 66 + 72 * row };
 const BESIDE = { height: 346, entryY: 74, yOf: (row: number) => 116 + 64 * row };
 
-const LAYOUTS = {
+type Placing = "alone" | "beside";
+
+const LAYOUTS: Readonly<Record<Placing, Readonly<Record<"wide" | "phone", ChainLayout>>>> = {
   alone: {
     wide: { ...ALONE, width: 500, rule: 170, trunk: 42, pod: 280, pile: 322, pilePitch: 12, count: 454 },
     phone: { ...ALONE, width: 330, rule: 132, trunk: 28, pod: 176, pile: 208, pilePitch: 10, count: 310 },
@@ -60,7 +62,7 @@ const LAYOUTS = {
   },
 };
 
-export function layOutChain(width: number, placing: keyof typeof LAYOUTS): ChainLayout {
+export function layOutChain(width: number, placing: Placing): ChainLayout {
   const { wide, phone } = LAYOUTS[placing];
   return width < Math.max(NARROW, wide.width) ? phone : wide;
 }
