@@ -17,15 +17,14 @@ test.each([
   ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }, "Restart loop"],
   ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }, "No restarts"],
   ["restart-loop", { startup: true, start: 60, threshold: 1 }, { restarts: 0 }, "allows 15 attempts"],
-  ["three-in-a-row", {}, { sigterms: 0, lost: 0 }, "not in a row"],
-  ["three-in-a-row", { threshold: 1 }, { sigterms: 3 }, "Every hiccup"],
-  ["longer-each-time", {}, { firstWait: 22, lastWait: 82 }, "The wait grows"],
+  ["three-in-a-row", {}, { sigterms: 1, restarts: 1 }, "Only the hang"],
+  ["three-in-a-row", { threshold: 1 }, { sigterms: 2 }, "killed too"],
   ["busy-is-not-hung", { patience: 5 }, { sigterms: 0, lost: 0 }, "No request fails"],
-  ["startup-probe-goes-first", {}, { sigterms: 0, servesAfter: 41 }, "takes over"],
+  ["startup-probe-goes-first", {}, { sigterms: 0, servesAfter: 41 }, "completes"],
+  ["startup-probe-goes-first", { budget: 30 }, { firstSigterm: 30, servesAfter: "never" }, "killed"],
   ["open-port-hung-process", {}, { sigterms: 0, ready: 1 }, "Every probe passes"],
   ["one-database-for-all", { tester: "readiness" }, { restarts: 0, ready: 0 }, "leave the Service"],
   ["one-database-for-all", { tester: "neither" }, { lost: 0 }, "Every page is served"],
-  ["broken-release-stays-out", {}, { lost: 0, pods: 2, ready: 1 }, "stalls"],
   ["leave-the-service", {}, { lost: 16, restarts: 0 }, "gets every request"],
   ["leave-the-service", { probe: false }, { lost: 32, restarts: 0 }, "Half of the requests"],
   ["lost-requests", {}, { lost: 1, kept: true }, "No sleep is long enough"],
@@ -126,9 +125,9 @@ test("a long rollout is cropped to one Pod's gap", () => {
   expect(requests!.some(({ isOk }) => !isOk)).toBe(true);
 });
 
-test.each([true, false])("the rollout's figure follows the broken Pod, with probe=%s", (probe) => {
-  const { phases } = run("broken-release-stays-out", { probe }).pictures[0] as VitalsPicture;
-  expect(phases.at(-1)?.state).toBe("hung");
+test.each([15, 30, 45, 60, 75, 90])("the startup probe's attempts end at the handle's %i s", (budget) => {
+  const [startup] = (run("startup-probe-goes-first", { budget }).pictures[0] as VitalsPicture).probes;
+  expect(startup!.allowance.at(-1)).toBeCloseTo(1000 * budget, -3);
 });
 
 test("failures count up to the threshold, at which the container is killed", () => {

@@ -1,4 +1,4 @@
-import { createContext, type ReactNode, useContext } from "react";
+import { type Context, createContext, type ReactNode, useContext } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
 import { NARROW, Svg, useWidth } from "../../kit/canvas/canvas.tsx";
 import { mix, progress } from "../../kit/layout/motion.ts";
@@ -41,7 +41,7 @@ const HEIGHT = 310;
 const MARGIN = { titles: 122, narrowLeft: 14, right: 20, bottom: 24 };
 const TICK = { length: 4, labelDrop: 14 };
 
-const ScaleContext = createContext<Scale | undefined>(undefined);
+export const ScaleContext: Context<Scale | undefined> = createContext<Scale | undefined>(undefined);
 
 export function useScale(): Scale {
   const scale = useContext(ScaleContext);

@@ -14,8 +14,10 @@ import { Probes } from "../vitals/probes.tsx";
 import { Timeline } from "../vitals/timeline.tsx";
 
 const Grips = lazy(async () => ({ default: (await import("../vitals/grips.tsx")).Grips }));
+const BudgetScene = lazy(async () => ({ default: (await import("./budget-scene.tsx")).BudgetScene }));
 
 export function Drawing(props: DrawingProps<VitalsPicture, PictureOptions["lifelines"]>): ReactNode {
+  if (props.handle !== undefined) return <BudgetScene {...props} handle={props.handle} />;
   const { drag } = props.options;
   const sceneWith = (controls: ReactNode): ReactNode => (
     <Timeline {...props} controls={controls}>

@@ -36,7 +36,6 @@ function lifelinesOf(recorded: RecordedRun): PictureResult<VitalsPicture> {
   const serving = phases.find(({ state }) => state === "serving");
   const hang = phases.find(({ state }) => state === "hung");
   const waits = phases.filter(({ state, from, to }) => state === "backOff" && to - from >= WAIT_MILLIS_MIN);
-  const [firstWait, lastWait] = [waits[0], waits.at(-1)].map((wait) => secondsOf(wait && wait.to - wait.from));
   // A second kill shows that the restarts are a loop, or the application serves until the end.
   const decidedAt = kills[1] ?? (phases.at(-1)?.state === "serving" ? phases.at(-1)?.from : undefined) ?? length;
   // Waits can be compared only once the last has ended.
@@ -47,8 +46,6 @@ function lifelinesOf(recorded: RecordedRun): PictureResult<VitalsPicture> {
       sigterms: kills.length,
       firstSigterm: secondsOf(kills[0]),
       servesAfter: secondsOf(serving?.from),
-      firstWait,
-      lastWait,
       hungFor: secondsOf(hang && hang.to - hang.from),
     },
     moments: restarts.map(({ from, value }) => ({ share: from / length, facts: { restarts: value } })),
