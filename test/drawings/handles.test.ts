@@ -14,6 +14,8 @@ import { specs } from "./play.ts";
 
 const THRESHOLDS = {
   "ferry-storm": "4 Pods or more: Below the target",
+  "a-pick-for-each-connection": "4 or more: No overload in this run",
+  "startup-probe-goes-first": "45 s or more: The start completes",
   "hook-waits-for-the-proxy": "3 s or more: No request fails",
   "grace-runs-out": "9 s or more: All orders saved",
   "free-bits": "/26 or more: Handed to the gateway",
@@ -28,6 +30,8 @@ function runsOf(id: string) {
 
 test.each([
   ["ferry-storm", [4, 5, 6]],
+  ["a-pick-for-each-connection", [4, 5, 6, 7, 8]],
+  ["startup-probe-goes-first", [45, 60, 75, 90]],
   ["hook-waits-for-the-proxy", [3, 4, 5]],
   ["grace-runs-out", [9, 10, 11]],
   ["free-bits", [26, 27, 28, 29]],

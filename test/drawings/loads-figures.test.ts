@@ -25,17 +25,13 @@ test.each([
   ["connections-or-requests", { balance: "leastconn" }, { servers: 1, most: 73 }],
   ["connections-or-requests", { keepAlive: false }, { servers: 3, most: 25, fewest: 24, mostOpen: 8 }],
   ["connections-or-requests", { mode: "http", balance: "leastconn" }, { servers: 3, mostOpen: 4 }],
-  ["one-connection-one-pod", {}, { connections: 1, servers: 1, most: 12 }],
-  ["a-pick-for-each-connection", {}, { connections: 12, servers: 3, showsTrouble: false }],
-  ["only-ready-endpoints", {}, { servers: 2, failed: 0 }],
+  ["one-connection-one-pod", {}, { connections: 1, servers: 1, most: 18 }],
+  ["a-pick-for-each-connection", {}, { connections: 5, servers: 3, showsTrouble: false }],
   ["proxy-before-service", {}, { connections: 1, servers: 3, showsTrouble: false }],
-  ["round-robin", {}, { connections: 1, most: 4, fewest: 4 }],
-  ["stale-backends", {}, { most: 0, failed: 12 }],
+  ["round-robin", {}, { connections: 1, most: 6, fewest: 6 }],
+  ["stale-backends", {}, { most: 0, failed: 18 }],
   ["slow-pod-in-turn", {}, { most: 12, fewest: 12, mostOpen: 8 }],
   ["fewest-open-connections", {}, { fewest: 4, mostOpen: 2 }],
-  ["a-port-on-every-node", {}, { servers: 3, failed: 0 }],
-  ["a-port-on-every-node", { type: "ClusterIP" }, { failed: 6 }],
-  ["one-address-for-all-nodes", {}, { servers: 3, failed: 0 }],
   ["read-the-request", {}, { servers: 3, showsTrouble: false }],
   ["read-the-request", { entry: "LoadBalancer" }, { servers: 2, failed: 0, showsTrouble: true }],
 ])("%s with %j", (id, settings, facts) => {
@@ -49,20 +45,28 @@ test("the opening figure keeps its connection on the first Pod, as its text says
 
 test.each([
   ["one-connection-one-pod", [0, 1, 1]],
-  ["a-pick-for-each-connection", [0, 6, 12]],
-  ["round-robin", [0, 7, 12]],
+  ["round-robin", [0, 10, 18]],
 ])("%s counts the picks so far", (id, counts) => {
   const data = loadsOf(id);
   expect([0, 0.5, 1].flatMap((share) => numbersAt(data, share, />(\d+) picks?</g))).toEqual(counts);
 });
 
 test.each([
-  ["only-ready-endpoints", ["not ready"]],
   ["round-robin", ["Service api-pods", "headless"]],
   ["read-the-request", ["api.example/v1 → api", "blog.example/ → blog"]],
 ])("%s shows what decides", (id, labels) => {
   const markup = markupAt(loadsOf(id), 1);
   expect(labels.filter((label) => !markup.includes(`>${label}<`))).toEqual([]);
+});
+
+test("one more connection leaves the earlier picks as they are, so the handle only adds a strand", () => {
+  const [three, eight] = [3, 8].map((opened) => [
+    ...new Map(
+      loadsOf("a-pick-for-each-connection", { opened }).orders.map((one) => [one.connection, one.pod]),
+    ).values(),
+  ]);
+  expect(eight).toHaveLength(8);
+  expect(three).toEqual(eight!.slice(0, 3));
 });
 
 test("at layer 4, no connection leads to two Pods", () => {
@@ -75,7 +79,7 @@ test("at layer 4, no connection leads to two Pods", () => {
 
 test("the load balancer picks both nodes, but only the proxy's own for a Service with the policy Local", () => {
   const nodesOf = ({ orders }: Loads) => new Set(orders.map(({ entry }) => entry?.node));
-  expect(nodesOf(loadsOf("one-address-for-all-nodes"))).toEqual(new Set(["worker-1", "worker-2"]));
+  expect(nodesOf(loadsOf("read-the-request", { entry: "LoadBalancer" }))).toEqual(new Set(["worker-1", "worker-2"]));
   const ingress = loadsOf("read-the-request");
   expect(nodesOf(ingress)).toEqual(new Set([ingress.proxies[0]!.node]));
 });

@@ -27,8 +27,7 @@ export function Balancers({ loads, layout }: LoadsScene): ReactNode {
   const room = width - noteX;
   // A key with a domain is too long to be shown.
   const pairs = loads.selector.map((pair) => pair.replace(/^.*\/.*: /, ""));
-  const hasSelector = !loads.isFigure || loads.hides !== undefined;
-  const selects = hasSelector ? [loadsText.selects(), ...(loads.hides?.selector === true ? ["?"] : pairs)] : [];
+  const selects = loads.isFigure ? [] : [loadsText.selects(), ...(loads.hides?.selector === true ? ["?"] : pairs)];
   return (
     <>
       {upstream?.kind === "loop" && (

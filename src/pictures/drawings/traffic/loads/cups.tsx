@@ -34,7 +34,6 @@ export function PodCup(props: Props): ReactNode {
   const center = { x: 0, y: floor + WALL + podRadius };
   const nameY = center.y + podRadius + LINE / 2;
   const named = useNames();
-  const isShut = loads.isFigure && pod.isListed && !pod.isReady;
   const mood = moodOf(own);
   const inks: Partial<Record<Mood, string>> = loads.unit === "paths" ? {} : { waiting: INK.quiet, angry: INK.bad };
   const ink = inks[mood] ?? "var(--name-color)";
@@ -46,13 +45,12 @@ export function PodCup(props: Props): ReactNode {
         stroke={ink}
         strokeWidth={2}
       />
-      {isShut && <path d={`M${-half - WALL} ${floor - cup.height}H${half + WALL}`} stroke={ink} strokeWidth={6} />}
       <Pod {...center} radius={podRadius} color={ink} isLabeled />
-      <Expression {...center} radius={podRadius * 0.75} mood={isShut ? "asleep" : mood} ink={INK.paper} />
+      <Expression {...center} radius={podRadius * 0.75} mood={mood} ink={INK.paper} />
       <Text
         x={podRadius + 1}
         y={center.y}
-        text={isShut ? [loadsText.notReady(), "0"] : totalsOf(props)}
+        text={totalsOf(props)}
         room={column / 2 - podRadius + 4}
         anchor="start"
         font="bold"

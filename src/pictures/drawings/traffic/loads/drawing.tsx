@@ -1,6 +1,6 @@
 import "../../kit/canvas/sheet.css";
 import "./loads.css";
-import type { CSSProperties, ReactNode } from "react";
+import { type CSSProperties, lazy, type ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
 import { spreadText } from "../../../text/spread.ts";
 import type { DrawingProps, Verdict } from "../../contract.ts";
@@ -21,11 +21,18 @@ import { notesOf } from "./notes.ts";
 import { Orders } from "./orders.tsx";
 import { Tallies } from "./tallies.tsx";
 
+const PicksScene = lazy(async () => ({ default: (await import("./picks-scene.tsx")).PicksScene }));
+
 const OPEN: Verdict = { isSolved: false, passed: [] };
 /** An overload that the task asks for is drawn as a success. */
 const WANTED_DAMAGE = { "--bad": "var(--good)", "--bad-soft": "var(--good-soft)" } as CSSProperties;
 
-export function Drawing({ data: loads, size, share, verdict, ...handles }: DrawingProps<Loads, unknown>): ReactNode {
+export function Drawing(props: DrawingProps<Loads, object>): ReactNode {
+  const { handle } = props;
+  return handle === undefined ? <Scene {...props} /> : <PicksScene {...props} handle={handle} />;
+}
+
+function Scene({ data: loads, size, share, verdict, ...handles }: DrawingProps<Loads, unknown>): ReactNode {
   const played = share === 1 ? (verdict ?? { ...OPEN, isSolved: loads.isSolved === true }) : OPEN;
   const layout = layOut(loads, size);
   const scene = { loads, layout };

@@ -120,7 +120,7 @@ function hasHosts({ orders }: Pick<Loads, "orders">): boolean {
   return orders.some(({ path }) => !path.startsWith("/"));
 }
 
-function cupOf({ unit, limit, orders, pods, stream }: Loads, room: Size): Cup {
+export function cupOf({ unit, limit, orders, pods, stream }: Loads, room: Size): Cup {
   if (unit === "orders") {
     const capacity = limit ?? capacityFor(orders.length);
     const isCramped = room.height < CRAMPED_BELOW && capacity % 2 === 0;
@@ -172,7 +172,7 @@ export function failurePoint(scene: LoadsScene, order?: OrderMark): Point {
   const { loads, layout } = scene;
   const { isFlat, hub, width } = layout;
   const { balancer, port } = boxesOf(layout.entrances, order?.entry);
-  if (port !== undefined) return { x: centerOf(port).x, y: loads.isFigure ? port.y - 12 : port.y + port.height + 12 };
+  if (port !== undefined) return { x: centerOf(port).x, y: port.y + port.height + 12 };
   if (balancer !== undefined) return { x: balancer.x + balancer.width + 28, y: centerOf(balancer).y };
   if (isFlat) return { x: width / 2, y: 12 };
   if (hasHosts(loads)) return { x: (hub.x + hub.width + width) / 2, y: hub.y + 6 };

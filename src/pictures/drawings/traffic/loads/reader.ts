@@ -43,7 +43,7 @@ function readLoads(run: Run, options: Options): Loads {
   const world = judged.shell?.inside === undefined ? judged : worldAfter(judged);
   const { orders: sent, entrances, stream } = readTraffic({ ...run, world }, options);
   const pods = readPods({ start: run.start, world }, options, sent);
-  const unit = unitOf(options, run.figure !== undefined);
+  const unit = unitOf(options);
   const limit = options.limit ?? options.limitSeconds;
   const capacity = capacityOf({ pods, unit, limit }, sent.length);
   return {
@@ -79,9 +79,8 @@ function readTraffic(run: Run, options: Options): Traffic {
 }
 
 /** What the task judges: the URL paths that each Pod gets, its number of orders, or their seconds. */
-function unitOf({ paths, limitSeconds, apps }: Options, isFigure: boolean): Loads["unit"] {
-  // In a figure with one app, the paths only say where the client calls.
-  if (paths !== undefined && (!isFigure || apps.length > 1)) return "paths";
+function unitOf({ paths, limitSeconds }: Options): Loads["unit"] {
+  if (paths !== undefined) return "paths";
   return limitSeconds === undefined ? "orders" : "seconds";
 }
 

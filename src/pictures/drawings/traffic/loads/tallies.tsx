@@ -28,7 +28,7 @@ export function Tallies(props: Props): ReactNode {
           ? spreadText.connections({ count: opened })
           : spreadText.ownConnections()}
       </Label>
-      {loads.hides === undefined && loads.upstream?.kind !== "gone" && <Picks {...props} />}
+      {loads.upstream?.kind !== "gone" && <Picks {...props} />}
       {hasBackends && <Headless {...props} />}
       {hasBackends && <Backends {...props} />}
     </>
