@@ -1,4 +1,4 @@
-import { chapterIds, chapterSource } from "../../src/lab-files/compiled.mjs";
+import { chapterIds, chapterSource } from "@workbook/labs/files";
 import { buildChapter, type ChapterSource } from "../format/build-chapter.ts";
 import type { Quiz } from "../model/quiz.ts";
 import type { Chapter } from "../model/chapter.ts";

@@ -1,4 +1,4 @@
-import { chapterIds, chapterText, textIds } from "../../src/lab-files/compiled.mjs";
+import { chapterIds, chapterText, textIds } from "@workbook/labs/files";
 import { lazyRecord } from "../model/lazy-record.ts";
 import shared from "./en.json" with { type: "json" };
 import { catalogIn, type ChapterText, type Translation } from "./translation.ts";

@@ -1,4 +1,4 @@
-import { casesText } from "../../src/lab-files/compiled.mjs";
+import { casesText } from "@workbook/labs/files";
 import { parseCases } from "../format/cases.ts";
 import { errorOf } from "../format/parse-chapter.ts";
 import type { Lab } from "../model/lab.ts";

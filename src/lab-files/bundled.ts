@@ -1,4 +1,4 @@
-// The modules that take the place of `compiled.mjs` in a bundle, which cannot read the lab directories.
+// The modules that take the place of `@workbook/labs/files` in a bundle, which cannot read the lab directories.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "rolldown";
@@ -20,7 +20,7 @@ import {
 import { DATA_DIRECTORIES, pathOfData, textsIn } from "./generated.ts";
 import { translationOf } from "./translation.ts";
 
-const COMPILED = join(import.meta.dirname, "compiled.mjs");
+const ON_DISK = join(ROOT, "labs/files/on-disk.ts");
 const BOOK_PAGES = join(import.meta.dirname, "book-pages.ts");
 const TRANSLATION = join(import.meta.dirname, "translation.ts");
 const IMPORT_LOADER = `import { loadPart } from ${JSON.stringify(join(ROOT, "src/runtime/simulation/parts.ts"))};`;
@@ -93,7 +93,7 @@ export const translationOf = (language) => language === "en" ? { language, catal
 export const labFilesPlugin: Plugin = {
   name: "lab-files",
   load: {
-    filter: { id: /compiled\.mjs$|translation\.ts$|book-pages\.ts$/ },
+    filter: { id: /on-disk\.ts$|translation\.ts$|book-pages\.ts$/ },
     handler(id) {
       if (id === TRANSLATION) {
         for (const [fileName, source] of languages().flatMap(translationFiles))
@@ -102,7 +102,7 @@ export const labFilesPlugin: Plugin = {
       }
       if (id === BOOK_PAGES)
         return { code: `export const readListedPages = () => ${literal(readListedPages())};`, moduleType: "js" };
-      return id === COMPILED ? indexModule() : null;
+      return id === ON_DISK ? indexModule() : null;
     },
   },
 };
@@ -138,13 +138,13 @@ function withoutQuiz({ definition, experiments, checks }: ChapterFiles): Chapter
   };
 }
 
-/** Replaces `compiled.mjs` and the list of chapters with modules that load the `labParts`. */
+/** Replaces `@workbook/labs/files` and the list of chapters with modules that load the `labParts`. */
 export const workerLabsPlugin: Plugin = {
   name: "worker-labs",
   load(id) {
-    if (id === COMPILED)
+    if (id === ON_DISK)
       return `${IMPORT_LOADER}
-export * from "./in-page.ts";
+export * from ${JSON.stringify(join(ROOT, "labs/files/unavailable.ts"))};
 export const dataFiles = (directory) => loadPart("data-" + directory).default;`;
     if (id !== join(CHAPTERS, "index.ts")) return null;
     return `${IMPORT_LOADER}

@@ -1,7 +1,7 @@
 // Unfinished work survives a reload, and the export is a backup. test/compatibility/kinds-of-work.test.ts tries each kind of work without a browser.
 import type { Locator, Page } from "@playwright/test";
 import { type DataSource, drawIncident } from "@workbook/labs";
-import { dataFiles } from "../../src/lab-files/compiled.mjs";
+import { dataFiles } from "../../src/lab-files/generated.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./support/page.ts";
 import {

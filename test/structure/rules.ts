@@ -82,12 +82,12 @@ export const stayInPackage: Rule = (files) =>
   sources(files).flatMap((file) => {
     const home = file.path.split("/")[0] ?? "";
     return importsOf(file)
-      .filter((one) => (one.isRelative ? leaves(home, one.to) : !mayUse(home, file.path, one.to)))
+      .filter((one) => (one.isRelative ? leaves(file.path, home, one.to) : !mayUse(home, file.path, one.to)))
       .map((one) => `${file.path}: ${home} may not import ${one.to}`);
   });
 
-function leaves(home: string, to: string): boolean {
-  if (home === "labs" && to === "src/lab-files/compiled.mjs") return false;
+function leaves(path: string, home: string, to: string): boolean {
+  if (path === "labs/files/on-disk.ts" && to.startsWith("src/lab-files/")) return false;
   if (["engine", "labs"].includes(home)) return !to.startsWith(`${home}/`);
   return to.startsWith("engine/") || to.startsWith("labs/");
 }
@@ -96,12 +96,13 @@ function mayUse(home: string, path: string, to: string): boolean {
   if (home === "engine") return wrapped[to] === path;
   // Every page and the site's configuration use this entry point, which loads nothing of the simulation.
   if (to === "@workbook/engine/text-catalog") return true;
-  if (home === "labs") return to === "@workbook/engine";
+  if (home === "labs") return to === "@workbook/engine" || to === "@workbook/labs/files";
   return entryPoints[to]?.split(" ").includes(path) === true || !/^@workbook\/(engine|labs)\//.test(to);
 }
 
 /** The packages' other entry points, and the files that may import each. They let kubectl and the tests load only what they need. */
 const entryPoints: Readonly<Record<string, string>> = {
+  "@workbook/labs/files": "src/cli/input/generated-labs.ts src/runtime/simulation/labs/generated-labs.ts",
   "@workbook/labs/format": "src/lab-files/chapters.ts",
   "@workbook/labs/complete-line": "src/cli/input/split-script.ts",
   "@workbook/labs/generated-ids": "src/runtime/protocol/moment.ts",
@@ -316,13 +317,7 @@ function violations(file: SourceFile, words: readonly (readonly [RegExp, string]
 /** Only a package's entry point re-exports. */
 export const noBarrels: Rule = (files) =>
   sources(files).flatMap((file) => {
-    const entryFiles = [
-      "engine/index.ts",
-      "engine/public.ts",
-      "labs/index.ts",
-      "labs/public.ts",
-      "src/lab-files/compiled.mjs",
-    ];
+    const entryFiles = ["engine/index.ts", "engine/public.ts", "labs/index.ts", "labs/public.ts"];
     const found =
       !entryFiles.includes(file.path) && /^export\s+(?:type\s+)?(?:\*|\{[^}]*\})[^;"]*\bfrom\b/m.test(codeOf(file));
     return found ? [`${file.path}: re-exports belong in a package's index.ts only`] : [];

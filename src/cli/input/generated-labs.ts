@@ -9,7 +9,7 @@ import {
   type Translation,
 } from "@workbook/labs";
 import curricula from "../../../docs/exam.json" with { type: "json" };
-import { dataFiles } from "../../lab-files/compiled.mjs";
+import { dataFiles } from "@workbook/labs/files";
 import { translated, translation } from "../language.ts";
 
 export const dataSource: DataSource = (directory) => dataSourceIn(translation())(directory);

@@ -86,7 +86,7 @@ export function listCode(module: string = "simulations.ts"): readonly string[] {
     cwd: ROOT,
     exclude: ["**/node_modules", "labs/chapters"],
   }).filter((path) => !path.endsWith(".test.ts"));
-  const imported = new Set([join(import.meta.dirname, module)]);
+  const imported = new Set([join(import.meta.dirname, module), join(ROOT, "labs/files/on-disk.ts")]);
   // The loop also visits the files that it adds.
   for (const file of imported)
     for (const [, path = ""] of readFileSync(file, "utf8").matchAll(RELATIVE_IMPORT))

@@ -124,7 +124,7 @@ function bundlerSettings(
     resolve: {
       alias: {
         ...catalogs,
-        [resolve("../../lab-files/compiled.mjs")]: resolve("../../lab-files/in-page.ts"),
+        "@workbook/labs/files$": resolve("../../../labs/files/unavailable.ts"),
         [resolve("@docusaurus/core/lib/client/browserContext.js")]: resolve("../../theme/site/browser-context.tsx"),
         [join(themeHooks, "useCodeWordWrap.js")]: resolve("../../theme/site/use-code-word-wrap.ts"),
         [join(themeHooks, "useWindowSize.js")]: resolve("../../theme/site/use-window-size.ts"),

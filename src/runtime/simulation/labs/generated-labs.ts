@@ -1,6 +1,6 @@
 // The labs that are generated from their ids. This code and each directory of data are parts of their own: see parts.yaml.
 import { type DataSource, generate, type Generated, translatedSource, type Translation } from "@workbook/labs";
-import { dataFiles } from "../../../lab-files/compiled.mjs";
+import { dataFiles } from "@workbook/labs/files";
 
 export function dataSourceIn(translation: Translation | undefined): DataSource {
   return translatedSource(dataFiles as DataSource, translation);
