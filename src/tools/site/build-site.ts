@@ -79,7 +79,8 @@ async function bundleLanguage(language: string): Promise<BundledLanguage> {
   const written = writer.add(fetched.files);
   await send({ kind: "bundled", directory, page: emptyPage(props, client.entries) });
   const renderer = await bundleRenderer(props);
-  queue.allowThreads(THREADS_MAX);
+  // So does a reader's browser.
+  if (readersDirectory === undefined) queue.allowThreads(THREADS_MAX);
   const finish = async (): Promise<void> => {
     // All simulations have run, and rendering needs the memory of their threads.
     queue.close();

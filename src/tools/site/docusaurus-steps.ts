@@ -39,10 +39,13 @@ export interface ClientFiles {
   readonly imports: readonly (readonly [request: string, files: readonly string[]])[];
 }
 
-export async function bundleClient(props: Props): Promise<ClientFiles> {
+export async function bundleClient(
+  props: Props,
+  { minify = true }: { readonly minify?: boolean } = {},
+): Promise<ClientFiles> {
   const { plugins, siteConfig, currentBundler } = props;
   const configureWebpackUtils = await createConfigureWebpackUtils({ siteConfig });
-  const settings = { minify: true, faster: siteConfig.future.faster, bundleAnalyzer: false };
+  const settings = { minify, faster: siteConfig.future.faster, bundleAnalyzer: false };
   const base = await createBuildClientConfig({ props, configureWebpackUtils, ...settings });
   const config = executePluginsConfigureWebpack({
     plugins,

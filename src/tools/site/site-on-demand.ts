@@ -20,7 +20,7 @@ queue.allowThreads(THREADS_MAX);
 prepareSiteData(ROOT, queue);
 cpSync(join(ROOT, "static"), directory, { recursive: true });
 const props = await loadLanguage("en", directory);
-const client = await bundleClient(props);
+const client = await bundleClient(props, { minify: false });
 
 const { fetched } = props.plugins.find(({ name }) => name === "workbook")!.content as LocalizedSite;
 const writer = makeDataWriter(directory, queue);
