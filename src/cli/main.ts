@@ -5,7 +5,7 @@ import { launcherInvocation, NOT_CARRIED } from "./launcher.ts";
 import { printable } from "./output/printable.ts";
 import { reportError } from "./output/report-error.ts";
 import { cliText, repositoryText } from "./text.ts";
-import { processPool } from "./threads/start-thread.ts";
+import { poolOf } from "./threads/start-thread.ts";
 import { type CliCommand, EXIT, type Terminal } from "./terminal.ts";
 
 /** Each command is loaded when it is called, so that `workbook list` does not wait for what `serve` needs. */
@@ -72,7 +72,7 @@ async function runCommand([first = "", ...args]: readonly string[], terminal: Te
   }
   if (NOT_CARRIED.includes(name) && launcherInvocation(terminal.environment, terminal.workingDirectory) !== undefined)
     throw new InvalidInput(repositoryText.notCarried({ name }));
-  if (START_A_THREAD.has(name)) (terminal.pool ?? processPool).startEarly();
+  if (START_A_THREAD.has(name)) poolOf(terminal).startEarly();
   const command = await load();
   return await command(args, terminal);
 }

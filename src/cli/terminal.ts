@@ -1,6 +1,5 @@
 import { launcherInvocation } from "./launcher.ts";
 import { bytesOf } from "./raw-bytes.ts";
-import type { Pool } from "./threads/start-thread.ts";
 
 /** A command's output streams and environment. Tests pass their own. */
 export interface Terminal {
@@ -14,8 +13,6 @@ export interface Terminal {
   readonly isInteractive?: boolean;
   /** The language, if `--lang` chose it. */
   readonly langOption?: string;
-  /** Runs the simulations, by default in processes of their own. */
-  readonly pool?: Pool;
 }
 
 /** How to call this program in a suggested command. Outside a clone, a plain `npx` would install an unrelated package. */

@@ -21,6 +21,7 @@ import { outputFile } from "../output/output-file.ts";
 import { progressOn } from "../output/progress.ts";
 import { repeatAll } from "../verify/repeat.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
+import { poolOf } from "../threads/start-thread.ts";
 import { performAll } from "../threads/pool.ts";
 import type { TaskOutcome, ThreadTask } from "../threads/task.ts";
 import { integerOption } from "../input/whole-number.ts";
@@ -60,7 +61,7 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
   const tasks: readonly ThreadTask[] = [...missing.map((lab) => taskOf(lab, values.mutants, terminal)), ...quizTasks];
   const progress = progressOn(terminal, "verified", tasks.length);
   const outcomes = await performAll(tasks, {
-    pool: terminal.pool,
+    pool: poolOf(terminal),
     threads,
     silenceMillisMax: () => SILENCE_MILLIS_MAX,
     onShare: progress.show,

@@ -10,6 +10,7 @@ import {
 import { countThreads } from "../threads/thread-count.ts";
 import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
+import { type Pool, poolOf } from "../threads/start-thread.ts";
 import { drillReportText } from "../text.ts";
 import { performAll } from "../threads/pool.ts";
 import { type DrillTask, type DrillTaskOutcome, performDrillTask } from "../threads/drill-task.ts";
@@ -30,7 +31,12 @@ export async function runDrills(
 ): Promise<readonly DrillResult[]> {
   const count = threads ?? (workloads.length < THREADED_MIN ? 1 : countThreads(GIB));
   const perform = (phase: DrillPhase, tasks: readonly DrillTask[], onOutcome: (outcome: DrillTaskOutcome) => void) =>
-    performTasks(tasks, { pool: terminal.pool, threads: count, onOutcome, show: progressOf(phase, tasks, terminal) });
+    performTasks(tasks, {
+      pool: poolOf(terminal),
+      threads: count,
+      onOutcome,
+      show: progressOf(phase, tasks, terminal),
+    });
   const byWorkload = new Map<string, readonly DrillResult[]>();
   const hasReplays = onReplay !== undefined;
   const runs = workloads.map((workload): DrillTask => ({ kind: "drill", plan, workload, drills, hasReplays }));
@@ -67,7 +73,7 @@ const HEAP_BYTES_MAX = 0.75 * GIB;
 const SILENCE_MILLIS_MAX = 60 * 60 * 1000;
 
 interface Performing {
-  readonly pool: Terminal["pool"];
+  readonly pool: Pool;
   readonly threads: number;
   readonly onOutcome: (outcome: DrillTaskOutcome) => void;
   /** Called with each index in order, once all earlier tasks are done, and at last with their number. */

@@ -1,6 +1,7 @@
 import { gradePapers, type LearnerOptions } from "./grade-paper.ts";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import type { Terminal } from "../terminal.ts";
+import { poolOf } from "../threads/start-thread.ts";
 import { cliText } from "../text.ts";
 import { type Entry, invalidOf } from "../collect/collect.ts";
 import { resultOf, resultOfPaper } from "./entry-result.ts";
@@ -38,7 +39,7 @@ export async function gradeEntries(
       ? await gradeInSimulation(entries, options, terminal)
       : await gradeEntriesOnCluster(entries, kubeconfig, terminal);
   const papers = await gradePapers(entries, options, terminal);
-  const quizzes = await judgeQuizzes(entries, options, terminal.pool);
+  const quizzes = await judgeQuizzes(entries, options, poolOf(terminal));
   const isSecret = (entry: Entry): boolean => "work" in entry && secretIds.includes(entry.work.exercise.id);
   const graded = new Map([...verdicts.graded].map(([entry, one]) => [entry, { ...one, isSecret: isSecret(entry) }]));
   const hidesAll = (entry: Entry): boolean => hideAnswers || (isSecret(entry) && !graded.has(entry));

@@ -6,6 +6,7 @@ import { printable, shellWord } from "../output/printable.ts";
 import { progressOn } from "../output/progress.ts";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
+import { poolOf } from "../threads/start-thread.ts";
 import { cliText } from "../text.ts";
 import { cpuSecondsForAnswer } from "../threads/answer-limit.ts";
 import { performAll } from "../threads/pool.ts";
@@ -44,7 +45,7 @@ export async function simulate(
   });
   const progress = progressOn(terminal, "graded", runs.length);
   const outcomes = await performAll(tasks, {
-    pool: terminal.pool,
+    pool: poolOf(terminal),
     threads: options.threads,
     planOf: ({ lab: id, count }, cores) => {
       const run = runs.find(({ lab }) => lab.id === id);

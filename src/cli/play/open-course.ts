@@ -15,6 +15,7 @@ import { LOCK, type Lock, readLock } from "../lock/lock-file.ts";
 import { diskDirectory } from "../input/file-tree.ts";
 import { resolveDirectory } from "../input/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
+import { poolOf } from "../threads/start-thread.ts";
 import { playText, projectText } from "../text.ts";
 import { findParts, pinnedIds, playableLab } from "./course-parts.ts";
 import type { Course } from "./course.ts";
@@ -57,7 +58,7 @@ export function findCourse(name: string, options: Options, terminal: Terminal): 
     learner: lockFile === undefined || lock === undefined ? undefined : learnerOf(lockFile, lock),
     customLabsDirectory,
     wasLabsOptionGiven: options.labs !== undefined,
-    pool: terminal.pool,
+    pool: poolOf(terminal),
   };
 }
 

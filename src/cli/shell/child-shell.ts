@@ -19,7 +19,7 @@ interface AppliedAnswer {
 export async function applyInChild(
   answer: ParsedSubmission,
   options: { readonly seed: number | undefined; readonly speed: number },
-  pool: Pool | undefined,
+  pool: Pool,
 ): Promise<AppliedAnswer> {
   const { submission } = answer;
   const simulator = new Simulator(answer, { pool });

@@ -11,6 +11,7 @@ import { diskDirectory } from "../input/file-tree.ts";
 import { MARKER } from "../input/submission-directory.ts";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import type { Terminal } from "../terminal.ts";
+import { poolOf } from "../threads/start-thread.ts";
 import { cliText, joinList } from "../text.ts";
 import { transcriptOf } from "../threads/level/copy-cluster.ts";
 import { integerOption, SEED_MAX } from "../input/whole-number.ts";
@@ -43,7 +44,7 @@ export async function openAnswer(path: string, options: Options, terminal: Termi
       return open(shellOptions);
     };
   if (check === undefined && lab.stage === undefined) {
-    const applied = await applyInChild(answer, { seed, speed }, terminal.pool);
+    const applied = await applyInChild(answer, { seed, speed }, poolOf(terminal));
     return announcing(notice + applied.transcript, (shellOptions) => {
       const shell = new ChildShell(applied, shellOptions);
       return withDraft(shell, () => shell.answerFiles);
@@ -64,7 +65,7 @@ export async function openAnswer(path: string, options: Options, terminal: Termi
   const drawn = options.run === undefined ? undefined : parseRun(options.run, lab, check);
   const atMillis = options.at === undefined ? undefined : parseMillis(options.at);
   // The test run is played in this process, so the answer's commands must first stay within the limits in another.
-  if (submission.commands.length > 0) (await applyInChild(answer, { seed, speed }, terminal.pool)).simulator.close();
+  if (submission.commands.length > 0) (await applyInChild(answer, { seed, speed }, poolOf(terminal))).simulator.close();
   const run = stepInto(lab, { submission, check, seed, drawn, atMillis });
   if (run.isRefused) throw new InvalidInput(cliText.stepNotApplied(), { file: path });
   const reached = run.world.simulation.now - run.start.simulation.now;

@@ -4,6 +4,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import type { Socket } from "node:net";
 import { extname } from "node:path";
 import { MEMORY_BYTES_MAX } from "../limits.ts";
+import type { Terminal } from "../terminal.ts";
 import type { LevelTask, ThreadMessage, TaskOutcome, ThreadTask } from "./task.ts";
 
 /** A thread that does one task after another. */
@@ -54,6 +55,11 @@ export const processPool: Pool = {
     else thread.stop();
   },
 };
+
+/** The caller of a command can pass a pool of its own with the terminal. */
+export function poolOf({ pool = processPool }: Terminal & { readonly pool?: Pool }): Pool {
+  return pool;
+}
 
 function startThread(memoryBytesMax: number): PooledThread {
   let state: ReturnType<PooledThread["state"]> = "fresh";

@@ -5,6 +5,7 @@ import { outputFile } from "../output/output-file.ts";
 import { progressOn } from "../output/progress.ts";
 import { readText } from "../input/submission-directory.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
+import { poolOf } from "../threads/start-thread.ts";
 import { verifyText } from "../text.ts";
 import { performAll } from "../threads/pool.ts";
 import type { TaskOutcome, ThreadTask } from "../threads/task.ts";
@@ -28,7 +29,7 @@ export async function repeatAll({ labs, times, file, threads }: RepeatOptions, t
   const progress = progressOn(terminal, "repeated", labs.length);
   const tasks = labs.map((lab): ThreadTask => ({ kind: "repeat", lab: lab.id, times }));
   const outcomes = await performAll(tasks, {
-    pool: terminal.pool,
+    pool: poolOf(terminal),
     threads,
     silenceMillisMax: () => SILENCE_MILLIS_MAX,
     onShare: progress.show,
