@@ -28,6 +28,8 @@ interface Rail {
   readonly xOf: (value: number) => number;
   /** The value at which the numbers begin, if that is before the first stop. */
   readonly origin?: number;
+  /** For stops that are places or steps, counted from 0. The drawing writes these, so the rail has no numbers or bracket. */
+  readonly names?: readonly string[];
   /** The text on the knob. */
   readonly text: string;
   /** A line leads from the knob to this height, where the cause acts. It can be dragged too. */
@@ -51,20 +53,27 @@ export function HandleSheet({ children, ...props }: RailProps & { readonly child
 
 /** A stop for each value, in the color of its result, and the knob. A click on a stop moves the knob there. */
 function HandleRail({ rail, ...props }: RailProps): ReactNode {
-  const { y, xOf, text, stemTo } = rail;
+  const { y, xOf, names, text, stemTo } = rail;
   const { name, stops, isTouched } = props.handle;
   const slider = sliderOf(props, name);
   if (slider === undefined) return null;
   const valueAt = (x: number): number =>
     stops.toSorted((one, other) => Math.abs(xOf(one.value) - x) - Math.abs(xOf(other.value) - x))[0]?.value ?? 0;
   const width = knobWidth(text);
+  const reach = (width * KNOB.scale) / 2 + KNOB.hintGap;
+  const hintFits = xOf(slider.value) + reach + widthOf(exploreText.drag(), "bold") <= props.size.width;
+  const named = { ...slider, text: names?.[slider.value] ?? slider.text };
   const stem = `M0 ${KNOB.lift - RAIL.stopRadius}V${stemTo - y + KNOB.lift}`;
   return (
     <>
       <g aria-hidden>
-        <Scale {...props} slider={slider} rail={rail} />
+        {names === undefined && <Scale {...props} slider={slider} rail={rail} />}
         <path d={`M${xOf(slider.min)} ${y}H${xOf(slider.max)}`} stroke="var(--line)" strokeWidth={RAIL.width} />
-        <Threshold {...props} rail={rail} />
+        {names === undefined ? (
+          <Threshold {...props} rail={rail} />
+        ) : (
+          <path d={`M${xOf(slider.min)} ${y}H${xOf(slider.value)}`} stroke={INK.act} strokeWidth={RAIL.width / 2} />
+        )}
         {stops.map(({ value, tone = "wait" }) => (
           <g key={value} transform={`translate(${xOf(value)} ${y})`} cursor="pointer" onClick={() => slider.set(value)}>
             <circle r={RAIL.reach} fill="transparent" />
@@ -77,7 +86,7 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
           </g>
         ))}
       </g>
-      <Grip slider={slider} axis="x" x={xOf(slider.value)} y={y - KNOB.lift} valueAt={valueAt}>
+      <Grip slider={named} axis="x" x={xOf(slider.value)} y={y - KNOB.lift} valueAt={valueAt}>
         <path d={stem} stroke="transparent" strokeWidth={RAIL.reach} />
         <path d={stem} stroke={INK.act} strokeWidth={3} />
         <g transform={`scale(${KNOB.scale})`}>
@@ -94,7 +103,7 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
           )}
           <Knob x={-width / 2} y={0} axis="x" text={text} />
         </g>
-        <Label x={(width * KNOB.scale) / 2 + KNOB.hintGap} y={0} anchor="start" font="bold" ink={INK.act}>
+        <Label x={hintFits ? reach : -reach} y={0} anchor={hintFits ? "start" : "end"} font="bold" ink={INK.act}>
           {isTouched ? "" : exploreText.drag()}
         </Label>
       </Grip>
