@@ -240,8 +240,6 @@ function stepsOf(id: string, settings = {}): readonly Plugboard[] {
 
 test.each([
   ["three-symptoms", ["Pending", "ContainerCreating", "lost", "replied"]],
-  ["three-parts", ["unplugged", "unowned", "unanswered", "replied"]],
-  ["conflist-makes-ready", ["Pending", "ContainerCreating"]],
   ["plugin-calls", ["ContainerCreating", "Running"]],
   ["two-routes", ["lost", "replyLost", "replied"]],
   ["an-agent-on-every-node", ["Pending", "replied"]],

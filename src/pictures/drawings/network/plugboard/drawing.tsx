@@ -1,6 +1,6 @@
 import "../../kit/canvas/sheet.css";
 import "./plugboard.css";
-import type { CSSProperties, ReactNode } from "react";
+import { type CSSProperties, lazy, type ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
 import { type DrawingProps, forPresentGoal, type Verdict } from "../../contract.ts";
@@ -22,13 +22,22 @@ import { Repairs } from "./repairs.tsx";
 import { Shelf, ShelfControls } from "./shelf.tsx";
 import { Sleeves } from "./tunnels.tsx";
 
+const PartsScene = lazy(async () => ({ default: (await import("./parts-scene.tsx")).PartsScene }));
+
 const UNSOLVED: Verdict = { isSolved: false, passed: [] };
 /** Once the level is won, the damage that its task wants is green. */
 const WANTED_DAMAGE = { "--bad": "var(--good)", "--wait": "var(--good)" } as CSSProperties;
 /** The share of a step in which the agents write, before the pings start. */
 const AGENTS_SHARE = 0.3;
 
-export function Drawing(props: DrawingProps<Plugboard, Pick<PlugboardOptions, "steps">>): ReactNode {
+type Props = DrawingProps<Plugboard, Pick<PlugboardOptions, "steps">>;
+
+export function Drawing(props: Props): ReactNode {
+  const { handle } = props;
+  return handle === undefined ? <Board {...props} /> : <PartsScene {...props} handle={handle} />;
+}
+
+function Board(props: Props): ReactNode {
   const { data, options, size, onClick, clickOf } = props;
   const boards = [...(data.earlier ?? []), data];
   const steps = boards.flatMap((one, index) => {

@@ -38,9 +38,7 @@ export function Nodes({ board, layout, children }: PlugboardScene & { readonly c
           key={side}
           box={trays[side]}
           node={board.nodes[side]}
-          saysReady={
-            side === "home" && (board.goal === "stuck" || (board.earlier !== undefined && show.includes("plugins")))
-          }
+          saysReady={side === "home" && board.goal === "stuck"}
         />
       ))}
       {children}

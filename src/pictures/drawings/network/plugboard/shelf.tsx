@@ -7,9 +7,8 @@ import { LINE } from "../../kit/layout/fit.ts";
 import { Icon } from "../../kit/shapes/icons.tsx";
 import { around } from "../../kit/layout/seats.ts";
 import { Badge, placeAt } from "../../kit/shapes/shapes.tsx";
-import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
-import { Arrowhead } from "../../kit/shapes/trail.tsx";
 import type { PlugboardScene } from "./layout.ts";
 import { leaksOf, type NodeFile, type Plugboard, UNSEEN } from "./model.ts";
 import { SIGN } from "./nodes.tsx";
@@ -22,7 +21,6 @@ interface Item extends NodeFile, Point {
 }
 
 const LABEL_OFFSET = 24;
-const ICON_REACH = 20;
 const ROLES = ["conflist", "plugin", "ipam"] as const;
 /** A file that shows its sandbox ID is a wide page with a folded corner. */
 const PAGE = { outline: "M-24-13H17l7 7V13H-24Z", room: 44 };
@@ -49,11 +47,8 @@ function labelsOf({ kind, name, exists }: Item): readonly string[] {
   return exists ? names : names.map((address) => plugboardText.free({ address }));
 }
 
-/** In a figure, a leaked file names the Pod that had it, and a plugin is told apart from the bridge that it creates. */
-function figureLabelsOf({ kind, name, sandbox }: Item, { earlier }: Plugboard, hasLeaked: boolean): readonly string[] {
-  if (earlier === undefined) return [];
-  if (kind === "Plugin") return [plugboardText["plugin.named"]({ name })];
-  if (!hasLeaked) return [];
+/** In a figure, a leaked file names the Pod that had it. */
+function leakLabelsOf({ name, sandbox }: Item, { earlier = [] }: Plugboard): readonly string[] {
   const owner = earlier.flatMap(({ pods }) => pods).find((pod) => sandbox !== undefined && pod.sandbox === sandbox);
   if (owner === undefined) return [plugboardText.leaked({ address: name })];
   const leftBy = plugboardText.leftBy({ name: owner.name });
@@ -70,8 +65,6 @@ export function Shelf(scene: PlugboardScene): ReactNode {
   const above = rows.shelf - LABEL_OFFSET - 1;
   // In a level, the learner has to find the leak.
   const leaks = scene.board.earlier === undefined ? [] : leaksOf(scene.board);
-  const items = itemsOf(scene);
-  const hasChain = scene.board.earlier !== undefined && items[0]?.kind === "Conflist" && items[0].exists;
   const isCrowded = isFlat || (show.includes("routes") && above - LINE < rows.link + SIGN.addressDrop);
   return (
     <>
@@ -85,7 +78,7 @@ export function Shelf(scene: PlugboardScene): ReactNode {
           ink={INK.quiet}
         />
       )}
-      {items.map((item) => {
+      {itemsOf(scene).map((item) => {
         const { name, role, exists, cannotRun = false, x, y, room } = item;
         const hasLeaked = leaks.includes(name);
         const fault = cannotRun ? plugboardText.notExecutable() : plugboardText.missing();
@@ -94,22 +87,11 @@ export function Shelf(scene: PlugboardScene): ReactNode {
             <g className={exists ? "plugboard-new" : undefined}>
               <FileShape {...item} />
             </g>
-            {hasChain && item.kind === "Plugin" && (
-              <g color={INK.cable}>
-                <Wire
-                  points={[
-                    { x: x - room + ICON_REACH, y },
-                    { x: x - ICON_REACH - 4, y },
-                  ]}
-                />
-                <Arrowhead to={{ x: x - ICON_REACH, y }} />
-              </g>
-            )}
             {hasLeaked && <Badge kind="cross" x={x + PAGE.room / 2 + 12} y={y} />}
             <Text
               x={x}
               y={y + LABEL_OFFSET}
-              text={[...figureLabelsOf(item, scene.board, hasLeaked), ...labelsOf(item)]}
+              text={[...(hasLeaked ? leakLabelsOf(item, scene.board) : []), ...labelsOf(item)]}
               room={room}
               ink={hasLeaked ? INK.bad : undefined}
             />
