@@ -35,6 +35,8 @@ test.each([
   ["hook-waits-for-the-proxy", [3, 4, 5]],
   ["grace-runs-out", [9, 10, 11]],
   ["free-bits", [26, 27, 28, 29]],
+  ["how-far-the-ping-gets", [3]],
+  ["through-the-chains", [1, 2, 3, 4]],
 ])("%s does not fail at %j, as its chapter says", (id, values) => {
   const card = cards.get(id)!;
   const { stops } = handleOf(card, { snapshot: card.first, hasActed: false })!;

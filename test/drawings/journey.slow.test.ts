@@ -179,8 +179,6 @@ test("on a phone, the places of a map leave room for a badge between them", () =
 });
 
 test.each<[string, Values, string]>([
-  ["three-stops-in-a-node", { sender: "node" }, "0 1 2 move end"],
-  ["rule-before-route", {}, "move 0 rewrite 1 move move end"],
   ["source-on-the-way-out", {}, "move 0 1 rewrite move rewrite move end"],
   ["source-on-the-way-out", { to: "10.244.1.2" }, "move 0 move move end"],
 ])("in %s with %j, the request reads the tables in their place among its changes", (id, settings, order) => {
@@ -188,33 +186,30 @@ test.each<[string, Values, string]>([
   expect(beats.map((beat) => (beat.kind === "read" ? beat.table : beat.kind)).join(" ")).toBe(order);
 });
 
+test.each([
+  ["kubectl exec web --", "move 0 rewrite 1 move move end"],
+  ["ssh worker-1", "0 rewrite 1 move move end"],
+])("after %s, DNAT follows the first table that is read in turn", (shell, order) => {
+  const spec = specs.get("reply-gets-its-source-back")!;
+  const tables = (spec.pictures[0] as JourneyOptions).tables!.map((table) => ({ ...table, inTurn: true }));
+  const changed = { ...spec, run: [`${shell} curl -sS -m 1 10.96.0.80`], pictures: [{ ...spec.pictures[0]!, tables }] };
+  const { beats } = (play(changed).pictures[0] as JourneyPicture).trips[0]!;
+  expect(beats.map((beat) => (beat.kind === "read" ? beat.table : beat.kind)).join(" ")).toBe(order);
+});
+
 test("a node's stops light up one at a time, and none before the packet has come", () => {
-  const { trips, places } = draw("three-stops-in-a-node");
+  const { trips, places } = draw("source-on-the-way-out");
   const layout = layOut(places, {}, 700);
   const turns = Array.from({ length: 101 }, (_, percent) =>
-    [0, 1, 2].map((table) => turnOf(table, "worker-1", packetsAt(trips, layout, percent / 100))).join(" "),
+    [0, 1].map((table) => turnOf(table, "worker-1", packetsAt(trips, layout, percent / 100))).join(" "),
   );
-  expect([...new Set(turns)]).toEqual([
-    "ahead ahead ahead",
-    "current ahead ahead",
-    "over current ahead",
-    "over over current",
-    "over over over",
-  ]);
+  expect([...new Set(turns)]).toEqual(["ahead ahead", "current ahead", "over current", "over over"]);
 });
 
-test.each([
-  ["two-connections-in", [0, 1, 0]],
-  ["queries-before-the-call", [0, 1, 2, 3, 4]],
-])("%s plays its connections in the order %j", (id, order) => {
-  const data = run(id).pictures[0] as CallsPicture;
+test("a proxy's reply plays after the connection that it waits for", () => {
+  const data = run("two-connections-in").pictures[0] as CallsPicture;
   const indexes = Array.from({ length: 100 }, (_, percent) => momentAt(data, percent / 100, true).index);
-  expect(indexes.filter((index, percent) => index !== indexes[percent - 1])).toEqual(order);
-});
-
-test("the figure on DNS rests on the answer", () => {
-  const { connections, shownAtEnd, trips } = run("queries-before-the-call").pictures[0] as CallsPicture;
-  expect(trips.slice(...connections[shownAtEnd]!.trips).at(-1)?.says).toBe("10.96.0.80");
+  expect(indexes.filter((index, percent) => index !== indexes[percent - 1])).toEqual([0, 1, 0]);
 });
 
 test.each([

@@ -8,9 +8,12 @@ import type { JourneyPicture } from "./reader.ts";
 
 const Network = lazy(async () => ({ default: (await import("../../../views/network/network.tsx")).Network }));
 const Calls = lazy(async () => ({ default: (await import("./calls/drawing.tsx")).CallsDrawing }));
+const Chains = lazy(async () => ({ default: (await import("./chains-scene.tsx")).ChainsScene }));
 
 export function Drawing({ data, ...props }: DrawingProps<JourneyPicture | CallsPicture, JourneyOptions>): ReactNode {
-  return "connections" in data ? <Calls data={data} {...props} /> : <Exchange data={data} {...props} />;
+  if (!("connections" in data)) return <Exchange data={data} {...props} />;
+  const { handle } = props;
+  return handle === undefined ? <Calls data={data} {...props} /> : <Chains data={data} {...props} handle={handle} />;
 }
 
 /** One exchange, and the tracer that the reader can open in its place. */
