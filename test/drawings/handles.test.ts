@@ -17,6 +17,7 @@ const THRESHOLDS = {
   "a-pick-for-each-connection": "4 or more: No overload in this run",
   "startup-probe-goes-first": "45 s or more: The start completes",
   "hook-waits-for-the-proxy": "3 s or more: No request fails",
+  "a-cut-between-members": "4 or more: confirmed",
   "grace-runs-out": "9 s or more: All orders saved",
   "free-bits": "/26 or more: Handed to the gateway",
 };

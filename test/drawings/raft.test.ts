@@ -28,14 +28,10 @@ test("a write commits on a majority, and one on a cut-off leader is overwritten"
 
 test.each([
   ["copies-for-a-write", {}, "confirmed", { leader: "etcd-3", copies: 3 }],
-  ["a-slow-follower", {}, "confirmed", { copies: 2 }],
-  ["a-slow-follower", { slow: "both" }, "waiting", { copies: 1 }],
   ["who-wins-the-election", {}, "confirmed", { leader: "none", copies: 2 }],
   ["who-wins-the-election", { finish: true }, "confirmed", { leader: "etcd-2", copies: 3 }],
   ["an-unconfirmed-write", {}, "failed", { copies: 0, term: 3 }],
   ["an-unconfirmed-write", { moment: "after" }, "failed", { copies: 3, term: 3 }],
-  ["a-site-loses-power", {}, "failed", { leader: "none" }],
-  ["a-site-loses-power", { spread: 3 }, "confirmed", { copies: 2 }],
 ])(
   "in %s with %j, the write ends as %s, and is never confirmed before a quorum has it",
   (id, settings, state, facts) => {
@@ -99,14 +95,9 @@ test.each([
   expect(lastScene(run(id, settings)).shops.map(({ status }) => status)).toEqual(statuses);
 });
 
-test("a snapshot has no value before it is saved, and keeps that of its moment", () => {
-  const { frames } = run("every-copy-is-wrong", { saved: "after" }).pictures[0];
-  expect([...new Set(frames.map(({ scene }) => scene.snapshot.value))]).toEqual([undefined, "4"]);
-});
-
 test("without a key or machines, as in a question, the drawing follows the last key that was written", () => {
   const spec = {
-    ...specs.get("a-slow-follower")!,
+    ...specs.get("who-wins-the-election")!,
     cluster: { nodes: [], controllers: [], etcd: { members: 3 } },
     setup: [],
     run: ["etcdctl put order tea", "sleep 1"],

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { lazy, type ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import type { DrawingProps, Target } from "../../contract.ts";
 import { mix, progress } from "../../kit/layout/motion.ts";
@@ -7,8 +7,13 @@ import type { KeyScene, RaftOptions } from "./key-model.ts";
 import type { RaftPicture } from "./model.ts";
 import "./raft.css";
 
+const CutScene = lazy(async () => ({ default: (await import("./cut-scene.tsx")).CutScene }));
+
 export function Drawing({ data, ...props }: DrawingProps<RaftPicture | KeyScene, RaftOptions>): ReactNode {
-  return "goals" in data ? <KeyDrawing data={data} {...props} /> : <Figure data={data} {...props} />;
+  if ("goals" in data) return <KeyDrawing data={data} {...props} />;
+  if (props.handle === undefined) return <Figure data={data} {...props} />;
+  const last = data.frames.at(-1);
+  return last && <CutScene {...props} data={last.scene} handle={props.handle} />;
 }
 
 /** The scene at the displayed time, with each timer and message where it is then. */

@@ -1,13 +1,12 @@
 // Reads a figure about etcd as an animation: a level's scene for each change in the cluster, and every message that the
 // members exchange.
-import { advance, outcomeOf, viewFacts, type World } from "@workbook/engine";
+import { advance, type World } from "@workbook/engine";
 import { type Execution, keyframesOf } from "@workbook/labs";
 import type { PictureResult, Run } from "../../contract.ts";
 import { findLastKey, raftFacts } from "./facts.ts";
 import { followSteps } from "./figure-steps.ts";
 import type { DrawnMember, KeyScene, RaftOptions } from "./key-model.ts";
 import { readKeyScene } from "./key-reader.ts";
-import { latestValue } from "./key-shops.ts";
 import type { RaftFrame, RaftMessage, RaftPicture } from "./model.ts";
 
 const SAMPLE_MILLIS = 25;
@@ -23,18 +22,16 @@ export function readFigure(run: Run, options: RaftOptions): PictureResult<RaftPi
   const keepsRunning = figure?.spec.speed !== undefined;
   const worlds = keepsRunning ? [execution.world] : sampleWorlds(execution);
   const addSteps = keepsRunning ? undefined : followSteps(run, key);
-  const snapshotAt = followSnapshot(execution, worlds, key);
   const samples = worlds.map((world): RaftFrame => {
     const { data } = read(world);
     const shops = hasClient ? (addSteps?.(data.shops, world) ?? data.shops) : [];
-    return { at: world.simulation.now, scene: { ...data, shops, snapshot: snapshotAt(world) } };
+    return { at: world.simulation.now, scene: { ...data, shops } };
   });
   // The state before the latest click is not drawn. It only reveals which log entries have been overwritten since.
   const { data: before } = read(figure?.beforeAction ?? run.start);
-  const snapshotValue = snapshotAt(execution.world)?.value ?? "none";
   return {
     data: { frames: framesOf(samples, before), flights: messagesIn(samples) },
-    facts: { ...read(execution.world).facts, ...raftFacts(run, key), snapshotValue },
+    facts: { ...read(execution.world).facts, ...raftFacts(run, key) },
   };
 }
 
@@ -96,22 +93,4 @@ function memberOf(member: DrawnMember, previous: DrawnMember | undefined, show: 
     // Once a leader has overwritten an entry, all later frames keep showing it.
     overwritten: dropped?.value ?? previous?.overwritten,
   };
-}
-
-/** If the run saves a snapshot, that has the value which the key had when the command ended. */
-function followSnapshot(
-  { commands }: Execution,
-  worlds: readonly World[],
-  key: string,
-): (world: World) => KeyScene["snapshot"] {
-  const [save] = commands.flatMap(({ line, number }) => {
-    const file = /\bsnapshot save (\S+)/.exec(line)?.[1];
-    return file === undefined ? [] : { file, number };
-  });
-  if (save === undefined) return () => undefined;
-  const isSaved = (world: World): boolean =>
-    save.number <= world.visitors && outcomeOf(world, save.number).exitCode === 0;
-  const saved = worlds.find(isSaved);
-  const value = saved && latestValue(viewFacts.etcdKey(saved, key));
-  return (world) => ({ file: save.file, value: isSaved(world) ? value : undefined });
 }

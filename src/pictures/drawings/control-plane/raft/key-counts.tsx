@@ -1,11 +1,10 @@
-// What is below the members: the counts that must reach the quorum, or a snapshot.
+// What is below the members: the counts that must reach the quorum.
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
-import { type Box, centerOf } from "../../../views/geometry.ts";
+import type { Box } from "../../../views/geometry.ts";
 import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
-import { Teapot } from "./key-figures.tsx";
 import { columnOf, goalAt } from "./key-layout.ts";
 import type { KeyScene, VoterLoss } from "./key-model.ts";
 
@@ -100,34 +99,6 @@ export function QuorumCount({ scene, box }: Props): ReactNode {
       <Label x={(quorum * MARK_SPACING) / 2} y={18} ink={ink}>
         {label}
       </Label>
-    </g>
-  );
-}
-
-/** It is dashed until it has been saved. */
-export function SnapshotFile({ scene: { snapshot }, box }: Props): ReactNode {
-  if (snapshot === undefined) return null;
-  const { file, value } = snapshot;
-  return (
-    <g transform={placeAt(centerOf(box))}>
-      <Label x={-8} y={0} anchor="end" font="bold" ink={INK.plain}>
-        {file}
-      </Label>
-      <path
-        d="M0-17H50l10 10V17H0Z"
-        fill={INK.paper}
-        stroke={INK.edge}
-        strokeWidth={1.5}
-        strokeDasharray={value === undefined ? "4 4" : undefined}
-      />
-      {value !== undefined && (
-        <g transform="translate(19 2)" className="raft-pop">
-          <Teapot ink={INK.plain} />
-          <Label x={26} y={0} font="bold" ink={INK.plain}>
-            {value}
-          </Label>
-        </g>
-      )}
     </g>
   );
 }

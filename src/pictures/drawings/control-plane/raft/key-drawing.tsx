@@ -8,7 +8,7 @@ import { mix } from "../../kit/layout/motion.ts";
 import { WANTED_STYLE } from "../../kit/shapes/goal.tsx";
 import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
-import { Losses, QuorumCount, resultOf, SnapshotFile } from "./key-counts.tsx";
+import { Losses, QuorumCount, resultOf } from "./key-counts.tsx";
 import { backingAt, GoalLabels, GoalOutlines, type RaftMark, marksOf } from "./key-goals.tsx";
 import { goalAt, type KeyLayout, layOutKey } from "./key-layout.ts";
 import { detailsOf, KeyHolder, shortValue, statusOf, Switches } from "./key-member.tsx";
@@ -64,7 +64,6 @@ export function KeyDrawing({ data: scene, size, verdict, ...clicks }: DrawingPro
             </g>
           ))}
           <QuorumCount scene={scene} box={footer} />
-          <SnapshotFile scene={scene} box={footer} />
           <Losses scene={scene} box={footer} />
           <GoalLabels marks={marks} width={size.width} />
         </g>

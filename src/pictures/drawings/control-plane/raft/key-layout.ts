@@ -119,9 +119,9 @@ function linkOf(from: Point, to: Point, mayBend: boolean): Curve {
 }
 
 function hasFooter(scene: KeyScene): boolean {
-  const { show, losses, snapshot } = scene;
+  const { show, losses } = scene;
   const hasCount = COUNTS.some((part) => show.includes(part)) || goalAt(scene, "count") !== undefined;
-  return hasCount || losses.length > 0 || snapshot !== undefined;
+  return hasCount || losses.length > 0;
 }
 
 /** Where no log takes that line, every member shows its term, and otherwise only a leader. */

@@ -30,8 +30,6 @@ export interface KeyScene extends Pick<KeyView, "links"> {
   /** How many voting members there are. Undefined while the learner has yet to list them. */
   readonly voters: number | undefined;
   readonly quorum: number;
-  /** In a figure that saves one. It has no value until then. */
-  readonly snapshot?: { readonly file: string; readonly value: string | undefined } | undefined;
 }
 
 /** A member, or a machine that could be one. A listed member without a machine has only a name and an absence. */
