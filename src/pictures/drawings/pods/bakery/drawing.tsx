@@ -1,6 +1,6 @@
 // A Pod with the containers shop and baker, what they share, and the customers who depend on it.
 import "../../kit/canvas/sheet.css";
-import { type ReactNode, useContext } from "react";
+import { lazy, type ReactNode, useContext } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import type { Size } from "../../../views/geometry.ts";
 import type { DrawingProps, Verdict } from "../../contract.ts";
@@ -28,7 +28,13 @@ const CUSTOMERS_HEIGHT = 32;
 const EARLIER_SHARE = 0.3;
 const UNDECIDED: Verdict = { isSolved: false, passed: [] };
 
-export function Drawing(all: DrawingProps<Bakery, unknown>): ReactNode {
+const WallScene = lazy(async () => ({ default: (await import("./wall-scene.tsx")).WallScene }));
+
+export function Drawing(props: DrawingProps<Bakery, object>): ReactNode {
+  return props.handle === undefined ? <TwoContainers {...props} /> : <WallScene {...props} handle={props.handle} />;
+}
+
+function TwoContainers(all: DrawingProps<Bakery, unknown>): ReactNode {
   const { data: last, size, share: played, verdict = UNDECIDED, ...handles } = all;
   const { earlier = [] } = last;
   const data = earlier[Math.floor(played / EARLIER_SHARE)] ?? last;

@@ -27,6 +27,8 @@ export interface Bakery extends Pair<BakeryContainer> {
   readonly files?: Pair<readonly ShelfFile[]> | undefined;
   /** The address with which the shop's Pod began, if it now has another. */
   readonly lostAddress?: string | undefined;
+  /** All of the `containers`, if a figure names more than two. */
+  readonly row?: readonly RowContainer[] | undefined;
   /** The states that are played before this one. */
   readonly earlier?: readonly Bakery[];
   /** Whether the shop's Pod has been replaced since the level began. */
@@ -60,6 +62,13 @@ export interface BakeryContainer {
   readonly process: { readonly pid: number; readonly name: string } | undefined;
   /** Whether its Pod shares the node's IPC namespace (`hostIPC`). */
   readonly hasHostIpc: boolean;
+}
+
+export interface RowContainer extends Pick<BakeryContainer, "name" | "pod"> {
+  /** Whether its Pod has been replaced during the run. */
+  readonly isReplaced: boolean;
+  /** The first of its files that are watched. */
+  readonly file: ShelfFile | undefined;
 }
 
 /** A customer's request to the shop, and its result. */

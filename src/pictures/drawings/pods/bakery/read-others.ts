@@ -6,7 +6,7 @@ import type { PictureResult, Run } from "../../contract.ts";
 import { outputOf, replyTo } from "../../reading/commands.ts";
 import { lastingWorlds } from "../../reading/scenes.ts";
 import { execCommand, findContainer, type FoundContainer, type FoundContainers, readContainer } from "./containers.ts";
-import { type Bakery, type Bread, CONTAINER_NAMES, type Pair, type ShelfFile } from "./model.ts";
+import { type Bakery, type Bread, CONTAINER_NAMES, type Pair, type RowContainer, type ShelfFile } from "./model.ts";
 import { findVolume } from "./read-files.ts";
 import { readSignal, sendCall } from "./read-messages.ts";
 import { readSandbox } from "./read-pod.ts";
@@ -21,19 +21,31 @@ export function readOthers(run: Run, options: Options): PictureResult<Bakery> {
   const last = readScene(run, run.world, options);
   const worlds = options.show.includes("restarts") ? [run.start, findLowPoint(run, options)] : [];
   const earlier = worlds.map((world) => readScene(run, world, options));
+  const { containers = [] } = options;
+  const row = containers.length > 2 ? containers.map((name) => readRowContainer(run, name, options)) : undefined;
   const { shop, baker, call, signal, files } = last;
   return {
-    data: { ...last, earlier },
+    data: { ...last, earlier, row },
     facts: {
       network: call !== undefined && call.error === undefined,
       hostname: shop.hostname === baker.hostname,
       processes: signal?.receiver === "shop",
       files: files?.shop[0]?.quality === "fresh",
       missing: CONTAINER_NAMES.flatMap((side) => files?.[side] ?? []).filter(({ content }) => content === "").length,
-      refused: baker.state === "refused",
+      filesLost: row?.filter(({ file }) => file?.isLost).length ?? 0,
       sameAddress: last.lostAddress === undefined,
     },
     reveal: REVEAL,
+  };
+}
+
+function readRowContainer(run: Run, name: string, options: Options): RowContainer {
+  const found = findContainer(run.world, name);
+  return {
+    name,
+    pod: found?.pod.metadata.name,
+    isReplaced: found?.pod.metadata.uid !== findContainer(run.start, name)?.pod.metadata.uid,
+    file: readFiles(run, run.world, found, options)[0],
   };
 }
 
