@@ -45,7 +45,7 @@ test("a bare Pod does not visit the controllers", () => {
 const pictureOf = (id: string, settings = {}) => run(id, settings).pictures[0] as RelayPicture;
 
 test("kube-proxy gets a new Pod only after a controller has listed it", () => {
-  const played = pictureOf("relay-routes").visits.filter(({ isPlayed }) => isPlayed);
+  const played = pictureOf("stop-a-component", { stopped: "nothing" }).visits.slice(-3);
   expect(played.map(({ deed }) => deed)).toEqual(["started", "listed", "routed"]);
 });
 

@@ -27,6 +27,11 @@ const NAMES: Readonly<Partial<Record<Deed, (node: string) => string>>> = {
   listed: () => switchboardText.podAddresses(),
 };
 
+/** Undefined while the change is still what kubectl has sent. */
+export function nameAfter(deed: Deed, node: string): string | undefined {
+  return NAMES[deed]?.(node);
+}
+
 /** The way that the change has covered to each station of a visit. It always leads through the API server. */
 function waysOf({ data, layout, now }: RelayMoment, visit: RelayVisit): readonly (readonly Point[])[] {
   const stationsOf = (wanted: RelayVisit): readonly RelayStation[] =>
@@ -69,7 +74,7 @@ export function Change({ label, ...moment }: RelayMoment & { readonly label: str
   const latest = data.visits.findLast(({ deed }) => isDone(moment, deed))?.deed ?? "checked";
   // A controller sees that a Pod is gone, and is not told to delete one.
   const isDeletion = latest === "stored" && data.reply === "deleted";
-  const name = isDeletion ? switchboardText.podDeleted() : (NAMES[latest]?.(nodeOfNewPod(data)) ?? label);
+  const name = isDeletion ? switchboardText.podDeleted() : (nameAfter(latest, nodeOfNewPod(data)) ?? label);
   const { text, tone } = tagOf(moment, visit, name);
   const isParked = isParking(moment) && now >= visit.arrival;
   // kubectl's own error says that the API server is unreachable.

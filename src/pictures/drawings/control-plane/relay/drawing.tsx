@@ -1,5 +1,5 @@
 import "../../kit/canvas/sheet.css";
-import type { ReactNode } from "react";
+import { lazy, type ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
 import { switchboardText } from "../../../text/switchboard.ts";
 import type { DrawingProps } from "../../contract.ts";
@@ -9,7 +9,7 @@ import { LINE } from "../../kit/layout/fit.ts";
 import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import { Bar, Kubectl } from "../switchboard/parts.tsx";
 import { Change, Trail } from "./change.tsx";
-import { Heartbeats, Manifests, Questions, Watches } from "./extras.tsx";
+import { Heartbeats, Manifests, Watches } from "./extras.tsx";
 import { layoutOf, wireFromDoor, wireTo } from "./layout.ts";
 import type { RelayOptions, RelayPicture } from "./model.ts";
 import { PowerSwitch, Program } from "./program.tsx";
@@ -20,8 +20,14 @@ import { Contents, Tray } from "./worker.tsx";
 const WIDTH_MAX = 760;
 const WING = { nameY: 92, height: 120 };
 
-/** One change visits the components in turn, while requests keep flowing to the Pods. */
+const ChainScene = lazy(async () => ({ default: (await import("./chain-scene.tsx")).ChainScene }));
+
 export function Drawing(props: DrawingProps<RelayPicture, RelayOptions>): ReactNode {
+  return props.handle === undefined ? <Relay {...props} /> : <ChainScene {...props} handle={props.handle} />;
+}
+
+/** One change visits the components in turn, while requests keep flowing to the Pods. */
+function Relay(props: DrawingProps<RelayPicture, RelayOptions>): ReactNode {
   const { data, options, share, controls, settings, onSet } = props;
   const [element, width] = useWidth(WIDTH_MAX);
   const { control, label = "" } = options;
@@ -54,7 +60,6 @@ export function Drawing(props: DrawingProps<RelayPicture, RelayOptions>): ReactN
         {data.show === "watches" && <Watches {...moment} />}
         {data.show === "heartbeats" && <Heartbeats {...moment} />}
         {data.show === "manifests" && <Manifests {...moment} />}
-        {data.show === "questions" && <Questions {...moment} />}
         {control !== undefined && switchesFor(control)}
         <g pointerEvents="none">
           <Change {...moment} label={label} />

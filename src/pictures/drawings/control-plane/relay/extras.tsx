@@ -1,11 +1,9 @@
 // What the option `show` adds outside the workers.
 import type { ReactNode } from "react";
 import { switchboardText } from "../../../text/switchboard.ts";
-import { centerOf } from "../../../views/geometry.ts";
 import { NARROW } from "../../kit/canvas/canvas.tsx";
 import { widthOf } from "../../kit/layout/fit.ts";
 import { during, progress } from "../../kit/layout/motion.ts";
-import { columnsOf } from "../../kit/layout/seats.ts";
 import { Chip, chipWidth } from "../../kit/shapes/chip.tsx";
 import { placeAt } from "../../kit/shapes/shapes.tsx";
 import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
@@ -15,18 +13,12 @@ import { SHORT_NAMES } from "../switchboard/links.tsx";
 import { PAINTS, Robot } from "../switchboard/robot.tsx";
 import { MANIFESTS_HEIGHT, RADIUS, wireFromDoor, wireTo } from "./layout.ts";
 import type { Manifest } from "./model.ts";
-import { isDone, type RelayMoment, statusOf, visitFor } from "./status.ts";
+import { isDone, type RelayMoment, statusOf } from "./status.ts";
 
 const OBJECTS = [
   ["Deployment", "stored"],
   ["ReplicaSet", "createdSet"],
   ["Pod", "created"],
-] as const;
-const QUESTIONS = [
-  ["stored", "etcd"],
-  ["created", "kube-controller-manager"],
-  ["scheduled", "kube-scheduler"],
-  ["started", "kubelet"],
 ] as const;
 const HEART = "M0 7C-14-2-6-12 0-4 6-12 14-2 0 7Z";
 const HEART_BEATS = 0.7;
@@ -147,28 +139,4 @@ function File({ manifest: { name }, away, hasName }: FileProps): ReactNode {
       )}
     </>
   );
-}
-
-/** What kubectl can tell about each step. The first answer that is no points at a component. */
-export function Questions(moment: RelayMoment): ReactNode {
-  const cells = columnsOf(moment.layout.street, QUESTIONS.length, 2);
-  return QUESTIONS.map(([deed, component], index) => {
-    const visit = visitFor(moment, deed);
-    const isMissing = visit !== undefined && visit.outcome !== "done" && moment.now >= visit.end;
-    const [tone, mark] = isMissing
-      ? (["alarm", "✕ "] as const)
-      : isDone(moment, deed)
-        ? (["good", "✓ "] as const)
-        : (["quiet", ""] as const);
-    const { x, y } = centerOf(cells[index] ?? moment.layout.street);
-    const text = mark + switchboardText[`question.${deed}`]();
-    return (
-      <g key={deed}>
-        {moment.layout.width >= NARROW && (
-          <Robot name={component} x={x - chipWidth(text) / 2 - 17} y={y} radius={11} mood="happy" />
-        )}
-        <Chip x={x} y={y} text={text} tone={tone} isDashed={tone === "quiet"} />
-      </g>
-    );
-  });
 }

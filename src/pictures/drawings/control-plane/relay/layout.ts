@@ -16,7 +16,7 @@ export interface RelayLayout {
   readonly bar: Box;
   readonly stations: readonly RelayStation[];
   readonly trays: readonly RelayTray[];
-  /** The row below the nodes, for the users or the questions. */
+  /** The row below the nodes, for the users. */
   readonly street: Box;
 }
 
@@ -32,7 +32,6 @@ export interface RelayTray extends Box {
   /** Whether its stalls are below the robots, for lack of room between them. */
   readonly isStacked: boolean;
   readonly kubelet: Point;
-  readonly runtime: Point;
   readonly seats: readonly RelaySeat[];
 }
 
@@ -54,7 +53,7 @@ const STREET = { gap: 5, height: 26 };
 const ROOMY_TRAY = 225;
 /** Keeps the bend of a wire clear of kubectl's name. */
 const BEND_DROP = 7;
-const WIDTHS = { kubelet: 60, neighbor: 78, stall: 46, stallMax: 84, nodeName: 60 };
+const WIDTHS = { kubelet: 60, proxy: 78, stall: 46, stallMax: 84, nodeName: 60 };
 /** From the top of a tray. In a narrow one, the stalls are stacked below the robots. */
 const TRAY = { robot: RADIUS + 5, seat: 50, height: 92, stackedSeat: 108, stackedHeight: 132 };
 const EXTRA_LINES = { cpus: 2.8, heartbeats: 1.2 } as const;
@@ -75,7 +74,7 @@ export function layoutOf(data: RelayPicture, width: number): RelayLayout {
   const y = bar.y + bar.height / 2;
   const controlPlane = { x: CLIENT_WIDTH, y: 1, width: width - CLIENT_WIDTH - 1, height: bar.y + bar.height + 5 };
   const floorY = bar.y + bar.height + DOOR_HEIGHT + 1;
-  const trays = traysOf(data, { x: 1, y: floorY, width: width - 2 }, hasTraffic || show === "runtime");
+  const trays = traysOf(data, { x: 1, y: floorY, width: width - 2 }, hasTraffic);
   const deciders = COLUMNS.map((component, index): RelayStation => {
     const x = controlPlane.x + (controlPlane.width * (index + 0.5)) / COLUMNS.length;
     return { component, x, y: robotY, door: { x, y: bar.y - DOOR_HEIGHT / 2 } };
@@ -94,7 +93,7 @@ export function layoutOf(data: RelayPicture, width: number): RelayLayout {
   const street = { x: 1, y: bottom + STREET.gap, width: width - 2, height: STREET.height };
   return {
     width,
-    height: (hasTraffic || show === "questions" ? street.y + street.height : bottom) + 1,
+    height: (hasTraffic ? street.y + street.height : bottom) + 1,
     kubectl: { x: CLIENT_WIDTH / 2 - 2, y },
     noteLines,
     controlPlane,
@@ -110,30 +109,26 @@ export function layoutOf(data: RelayPicture, width: number): RelayLayout {
 }
 
 function rightPlaceOn({ x, width }: Box): number {
-  return x + width - Math.max(WIDTHS.neighbor / 2 + 2, width / 8);
+  return x + width - Math.max(WIDTHS.proxy / 2 + 2, width / 8);
 }
 
-/** The kubelet's neighbor is kube-proxy or the container runtime. */
-function traysOf(data: RelayPicture, floor: Omit<Box, "height">, hasNeighbor: boolean): readonly RelayTray[] {
+function traysOf(data: RelayPicture, floor: Omit<Box, "height">, hasProxy: boolean): readonly RelayTray[] {
   const { nodes, show } = data;
   const boxes = columnsOf({ ...floor, height: 0 }, nodes.length, 6);
-  const agentsWidth = WIDTHS.kubelet + (hasNeighbor ? WIDTHS.neighbor : 0);
-  const isStacked = hasNeighbor && agentsWidth + 2 * WIDTHS.stall > (boxes[0]?.width ?? 0);
+  const agentsWidth = WIDTHS.kubelet + (hasProxy ? WIDTHS.proxy : 0);
+  const isStacked = hasProxy && agentsWidth + 2 * WIDTHS.stall > (boxes[0]?.width ?? 0);
   const extraHeight = show === "cpus" || show === "heartbeats" ? EXTRA_LINES[show] * LINE : 0;
   return nodes.map((node, index) => {
     const box = { ...floor, ...boxes[index], height: (isStacked ? TRAY.stackedHeight : TRAY.height) + extraHeight };
-    const isRoomy = box.width >= ROOMY_TRAY + (hasNeighbor ? WIDTHS.neighbor : 0);
+    const isRoomy = box.width >= ROOMY_TRAY + (hasProxy ? WIDTHS.proxy : 0);
     const inset = isRoomy ? CLIENT_WIDTH + BAR.inset + RADIUS - floor.x : WIDTHS.kubelet / 2 + 1;
     const kubelet = { x: box.x + inset, y: box.y + TRAY.robot };
     const afterKubelet = kubelet.x + WIDTHS.kubelet / 2;
-    const runtime = { x: isStacked ? rightPlaceOn(box) : afterKubelet + WIDTHS.neighbor * 0.6, y: kubelet.y };
-    const isInRow = hasNeighbor && !isStacked;
-    const left = isStacked
-      ? box.x + WIDTHS.nodeName
-      : afterKubelet + (isInRow && show === "runtime" ? WIDTHS.neighbor : 0);
-    const right = isInRow && show !== "runtime" ? rightPlaceOn(box) - WIDTHS.neighbor / 2 : box.x + box.width - 2;
+    const isInRow = hasProxy && !isStacked;
+    const left = isStacked ? box.x + WIDTHS.nodeName : afterKubelet;
+    const right = isInRow ? rightPlaceOn(box) - WIDTHS.proxy / 2 : box.x + box.width - 2;
     const row = { x: (left + right) / 2, y: box.y + (isStacked ? TRAY.stackedSeat : TRAY.seat), width: right - left };
-    return { ...box, node, isStacked, kubelet, runtime, seats: seatsOf(podsOn(data, node), row) };
+    return { ...box, node, isStacked, kubelet, seats: seatsOf(podsOn(data, node), row) };
   });
 }
 

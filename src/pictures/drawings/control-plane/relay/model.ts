@@ -2,7 +2,7 @@
 // about one beat on the screen.
 import type { Component } from "../switchboard/components.ts";
 
-export const EXTRAS = ["count", "watches", "runtime", "cpus", "heartbeats", "manifests", "questions"] as const;
+export const EXTRAS = ["count", "watches", "cpus", "heartbeats", "manifests"] as const;
 
 export interface RelayOptions {
   /** What the change is called until it becomes another object. */
@@ -41,6 +41,18 @@ export type Deed =
   | "listed"
   | "routed"
   | "marked";
+
+export const ACTORS: Readonly<Record<Deed, Component>> = {
+  checked: "kube-apiserver",
+  stored: "etcd",
+  createdSet: "kube-controller-manager",
+  created: "kube-controller-manager",
+  scheduled: "kube-scheduler",
+  started: "kubelet",
+  listed: "kube-controller-manager",
+  routed: "kube-proxy",
+  marked: "kube-controller-manager",
+};
 
 /** What one component does with a change. */
 export interface ComponentStep {

@@ -2,7 +2,7 @@
 import { exec, outcomeOf, requestsSince, type TraceLine, type World } from "@workbook/engine";
 import type { RecordedRun } from "../../contract.ts";
 import type { Component } from "../switchboard/components.ts";
-import type { Deed, RelayOptions, RelayVisit, ComponentStep } from "./model.ts";
+import { ACTORS, type ComponentStep, type Deed, type RelayOptions, type RelayVisit } from "./model.ts";
 
 interface Script {
   readonly follow: readonly Component[];
@@ -19,18 +19,6 @@ const WORK_BEATS = 0.4;
 const SLOW_WORK_BEATS = 2.4;
 const SLOW_DEEDS: Partial<Record<NonNullable<RelayOptions["show"]>, Deed>> = { count: "created", cpus: "scheduled" };
 export const OUTAGE_BEATS = 2;
-
-const ACTORS: Readonly<Record<Deed, Component>> = {
-  checked: "kube-apiserver",
-  stored: "etcd",
-  createdSet: "kube-controller-manager",
-  created: "kube-controller-manager",
-  scheduled: "kube-scheduler",
-  started: "kubelet",
-  listed: "kube-controller-manager",
-  routed: "kube-proxy",
-  marked: "kube-controller-manager",
-};
 
 export function stepOf(deed: Deed, outcome: ComponentStep["outcome"] = "done"): ComponentStep {
   return { component: ACTORS[deed], deed, outcome };

@@ -4,9 +4,8 @@ import { switchboardText } from "../../../text/switchboard.ts";
 import { NodeTray } from "../../kit/cluster/node-tray.tsx";
 import { LINE } from "../../kit/layout/fit.ts";
 import { during, progress } from "../../kit/layout/motion.ts";
-import { Chip } from "../../kit/shapes/chip.tsx";
 import { placeAt, ResultBadge } from "../../kit/shapes/shapes.tsx";
-import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
+import { INK, Label, leadingPart } from "../../kit/shapes/strokes.tsx";
 import { StallFront } from "../switchboard/parts.tsx";
 import { CpuSlots, PodFigure } from "../switchboard/pods.tsx";
 import type { RelaySeat, RelayTray } from "./layout.ts";
@@ -44,16 +43,12 @@ export function Tray({ tray, now }: Props): ReactNode {
 }
 
 export function Contents(props: Props): ReactNode {
-  const { tray, data } = props;
+  const { tray } = props;
   return (
     <>
-      {data.show === "runtime" && <RuntimeWire {...props} />}
       {tray.seats.map((seat) => (
         <Stall key={seat.x} seat={seat} {...props} />
       ))}
-      {data.show === "runtime" && (
-        <Chip {...tray.runtime} text="containerd" tone={movedInto(props) > 0.3 ? "act" : "quiet"} />
-      )}
       <Room {...props} />
       <LastHeartbeat {...props} />
     </>
@@ -64,10 +59,6 @@ function movedIn(moment: RelayMoment): number {
   const started = visitFor(moment, "started");
   if (started?.outcome !== "done") return 0;
   return during(moment.now, started.end - RESULT_BEATS, started.end - RESULT_BEATS + MOVE_IN_BEATS);
-}
-
-function movedInto(props: Props): number {
-  return props.tray.node.name === nodeOfNewPod(props.data) ? movedIn(props) : 0;
 }
 
 function Stall({ seat, ...props }: Props & { readonly seat: RelaySeat }): ReactNode {
@@ -96,7 +87,7 @@ function TakenStall({ seat, pod, ...props }: Props & { readonly seat: RelaySeat;
   const { pods = [], requests = [] } = phaseAt(data, now) ?? {};
   const isGone = !pod.isNew && !pods.includes(pod.name);
   const share = pod.isNew ? movedIn(props) : 1;
-  const way = [tray.kubelet, ...(data.show === "runtime" ? [tray.runtime] : []), seat];
+  const way = [tray.kubelet, seat];
   const request = requests.findLast((one) => one.pod === pod.name);
   const stage = pod.isDeleted && isDone(props, "stored") ? "terminating" : "running";
   return (
@@ -135,18 +126,6 @@ function Sign({
   if (content === "gone") return sign(switchboardText.gonePod(), INK.quiet);
   if (seat.pod?.isNew === true) return sign(switchboardText.newPod(), INK.act);
   return isExplained && sign("Pod", INK.quiet);
-}
-
-function RuntimeWire(props: Props): ReactNode {
-  const { kubelet, runtime, seats } = props.tray;
-  const seat = seats.find(({ pod }) => pod?.isNew) ?? seats[0] ?? runtime;
-  const points = [kubelet, runtime, seat];
-  return (
-    <>
-      <Wire points={points} ink="var(--line)" />
-      <Wire points={points} share={movedInto(props)} ink={INK.act} width={3} />
-    </>
-  );
 }
 
 /** The scheduler's verdicts appear in the order in which it reaches them. */
