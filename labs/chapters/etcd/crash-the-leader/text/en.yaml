@@ -78,6 +78,7 @@ messages:
     happened: "`{name}` had already stepped down, because it had lost its quorum."
     next: Start over, and stop the leader first.
 hints:
-  - Stop the leader, `etcd-2`, and only then start `etcd-1`. After the election, run `etcdctl get teapots`.
+  - Stop the leader, `etcd-2`, wait 5 seconds, and only then start `etcd-1`. After the election, run `etcdctl get teapots`.
 simplified:
   - Elections are slowed down here. By default, one starts after 1 to 2 seconds.
+  - A leader that stops cleanly hands over to a follower, which steps down within seconds if it has no quorum. Starting `etcd-1` before that counts here, but it then catches up without an election.
