@@ -24,6 +24,8 @@ test.each([
   ["10.244.0.255", [], ""],
   ["224.0.0.1", [], ""],
   ["10.244.0.3", [], "httpd: bind: Cannot assign requested address\n"],
+  ["localhost", [], "httpd: bad address 'localhost:8080'\n"],
+  ["", [], "httpd: bad address ':8080'\n"],
 ])("httpd on %s accepts connections to %j", (address, reached, log) => {
   const { world } = exec(start, `kubectl run web --image=busybox:1.37 -- httpd -f -p ${address}:8080; sleep 8`);
   const connects = (ip: string) => exec(world, `kubectl exec web -- nc -z ${ip} 8080`).exitCode === 0;

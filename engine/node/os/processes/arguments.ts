@@ -21,6 +21,8 @@ function listenOn(value: string, { name, ports }: ServerProgram): Partial<Server
   const [, address = "", number = ""] = /^(?:(.*):)?(\d+)$/.exec(value) ?? [];
   const listen = (binding: Partial<ListenedPort>): Partial<ServerProgram> | undefined =>
     ifNumber(number, (port) => ({ ports: [{ port, protocol: ports[0]?.protocol ?? "http", ...binding }] }));
+  // BusyBox resolves no name here, not even `localhost` or an empty one, so it fails when it binds.
+  if (name === "httpd" && /^(?![\d[]).*:/.test(value)) return listen({ address });
   if (["", "0.0.0.0", "[::]"].includes(address)) return listen({});
   if (["127.0.0.1", "localhost"].includes(address)) return listen({ isLoopback: true });
   return name === "httpd" && parseIpv4(address) !== undefined ? listen({ address }) : undefined;

@@ -2,9 +2,6 @@ right:
   any-ipv6-address:
     commands:
       - kubectl set env deploy/shop 'BIND_TO=[::]'
-  no-address:
-    commands:
-      - kubectl set env deploy/shop BIND_TO=
   only-the-server:
     commands:
       - kubectl exec deploy/shop -- netstat -ltn
@@ -27,9 +24,14 @@ wrong:
       - kubectl delete pods -l app=shop
   localhost:
     fails: clients
-    message: replaced
+    message: silent
     commands:
       - kubectl set env deploy/shop BIND_TO=localhost
+  no-address:
+    fails: clients
+    message: silent
+    commands:
+      - kubectl set env deploy/shop BIND_TO=
   removes-the-probe:
     fails: clients
     message: unprobed

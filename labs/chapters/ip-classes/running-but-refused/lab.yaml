@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 answer: commands
 claims: [000-102, 000-103, 000-105]
 level:
