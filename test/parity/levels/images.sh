@@ -38,7 +38,11 @@ echo "Starting up on port ${2:-80}"
 echo "server { listen ${2:-80}; return 200 'Hostname: \$hostname\nIP: \$server_addr\nRemoteAddr: \$remote_addr:\$remote_port\n'; }" >/etc/nginx/conf.d/default.conf
 exec start-nginx
 SCRIPT
-  chmod +x bin/{pause,whoami-server}
+  # In Debian's BusyBox, `wget -T` crashes.
+  rm bin/wget
+  # shellcheck disable=SC2016
+  printf '#!/bin/sh\n[ "$1" = -T ] || exec busybox wget "$@"\nseconds=$2\nshift 2\nexec timeout "$seconds" busybox wget "$@"\n' >bin/wget
+  chmod +x bin/{pause,whoami-server,wget}
   # Debian's BusyBox has no pkill.
   cp /usr/bin/pkill bin
   ldd bin/pkill | grep -o '/\S*' | xargs cp --parents -Lt .

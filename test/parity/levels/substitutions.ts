@@ -11,6 +11,7 @@ const SUBSTITUTIONS: readonly (readonly [RegExp, string])[] = [
   [/etcdctl.*--endpoints/, "ETCDCTL_ENDPOINTS names all members, and is unset for a command with `--endpoints`."],
   [/crictl/, "crictl is a script that asks containerd."],
   [/etcdutl/, "etcdutl is etcdctl 3.4."],
+  [/bakery-shop/, "The bakery's scripts run on Debian's BusyBox, with `timeout` in place of `wget -T`."],
   [/traefik\/whoami/, "The image whoami is nginx."],
   [/ingress_controller/, "The Ingress controller is Traefik, with `strictPrefixMatching`."],
   [/lag_kube_proxy/, "A TCP proxy delays the API server's responses to kube-proxy."],

@@ -26,6 +26,8 @@ make-kubectl-lie:
 
 running-but-unreachable:
   wrong: deletes-the-pod
+  substitutions:
+    - { text: "kube-proxy:v1.63.2", with: "missing:v1.63.2", because: This registry has every tag of kube-proxy. }
   during: [settle, "kubectl -n kube-system rollout status daemonset/kube-proxy --timeout=20s; sleep 5"]
   checks:
     served: [&served { command: ssh worker-1 curl -sS -m 2 10.96.0.80, contains: Welcome to nginx }]

@@ -12,9 +12,20 @@ five-classes:
 
 move-the-mask:
   wrong: class-b
+  after: [ssh checkout ip netns exec router sysctl -w net.ipv4.ip_forward=1]
+  substitutions:
+    - because: The router is told to forward. On a node it inherits that setting, but here it inherits the host's.
 
 call-every-host:
   wrong: only-the-subnet
+  before: [ssh checkout mkdir /var/lib/misc]
+  substitutions:
+    - text: dhcpcd -1 eth0
+      with: dhcpcd -1 eth0; rm -f /var/lib/dhcpcd/eth0.lease
+      because: The hosts share a file system, so each would ask for the previous one's lease.
+    - text: 169.254.14.211
+      with: $(ssh checkout ping -c 2 224.0.0.1 | grep -m 1 -oP 'from \K169[\d.]+')
+      because: dhcpcd picks the address at random, so the answer uses the one that replies.
   checks:
     found: [{ printed: 'from 169\.254\.[\d.]+' }]
     reachable:

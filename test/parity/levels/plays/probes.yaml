@@ -26,6 +26,10 @@ crash-loop:
   wrong: reads-logs
   isTimed: true
   startsOver: [reference]
+  substitutions:
+    - text: '"kind":"change","pod":0,"change":"hang"'
+      with: '"kind":"command","line":"kubectl exec deploy/shop -- /bin/pkill -STOP -P 1"'
+      because: The stand-in for whoami hangs when its worker process is stopped.
   checks:
     cause: [{ printed: Liveness probe failed }]
     served: [&healthy { measured: "lost.all(span, span[0] >= 44)" }]
