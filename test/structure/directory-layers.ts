@@ -68,6 +68,7 @@ const COMMAND_ENTRIES = ["src/cli/main.ts", "src/cli/program.ts"];
 const BELOW_COMMAND = [...SHARED, ...ON_DISK, "src/features/project", "src/features/quiz", ...LAB_WITHOUT_REACT];
 
 export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
+  "labs/files": [],
   "labs/scenario": [],
   "labs/model": ["labs/scenario"],
   "labs/text": MODEL,
