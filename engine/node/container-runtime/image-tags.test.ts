@@ -46,6 +46,7 @@ test.each([
   "registry.k8s.io/pause:3.10.1",
   "registry.k8s.io/e2e-test-images/agnhost:2.40",
   "polinux/stress:1.0.4",
+  "traefik/whoami:v1.10",
   "workbook.example/web-app:1.0",
   "workbook.example/web-app:2",
 ])("%s can be pulled", (name) => expect(isThere(name)).toBe(true));
@@ -58,6 +59,9 @@ test.each([
   "nginx:latst",
   "nginx:does-not-exist",
   "nginx:v2",
+  "nginx:v1.27",
+  "busybox:v1.36",
+  "postgres:v16-alpine",
   "nginx:typo",
   "busybox:1.361",
   "redis:70",

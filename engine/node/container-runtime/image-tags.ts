@@ -26,8 +26,8 @@ export function hasTag({ names, versionsBelow, tags = [], tagForm, tagVariable }
   if (tagVariable !== undefined) return tags.includes(tag);
   if (tagForm !== undefined && !TAG_FORMATS[tagForm].test(tag)) return false;
   if (DATE.test(tag) || tags.includes(tag)) return true;
-  // Only Docker's official images keep to a known set of variants; others add words such as `-flannel1`.
-  if (names[0]?.includes("/") !== true && !tag.split("-").slice(1).every(isVariant)) return false;
+  // Only Docker's official images keep to a known form; others add a leading `v`, or words such as `-flannel1`.
+  if (names[0]?.includes("/") !== true && !hasOfficialForm(tag)) return false;
   if (TAG_WORDS.has(LEADING_WORD.exec(tag)?.[1] ?? "")) return true;
   const [, version] = VERSION.exec(tag) ?? [];
   return version !== undefined && isBelow(version, versionsBelow) && !UNRELEASED_VERSION.test(version);
@@ -38,6 +38,11 @@ const UNRELEASED_VERSION = /\.(?:9\d|\d{3,})/;
 
 /** Words that occur only after a dash. */
 const SUFFIXES = new Set(["apache", "php", "alpha", "beta", "debian", "amd", "arm", "m", "v"]);
+
+/** No official image of the catalogue writes a `v` before its version. */
+function hasOfficialForm(tag: string): boolean {
+  return !/^v\d/.test(tag) && tag.split("-").slice(1).every(isVariant);
+}
 
 function isVariant(part: string): boolean {
   const word = LEADING_WORD.exec(part)?.[1] ?? "";
