@@ -112,6 +112,7 @@ export {
   cluster,
   freeCluster,
   kubeadmCluster,
+  withFormerManifests,
   workers,
 } from "./cluster/boot/topology.ts";
 export { COREFILE } from "./addons/kubeadm/manifests.ts";

@@ -153,6 +153,12 @@ proxy-modes:
     - engine/network/kube-proxy/nftables/service-chains.ts
     - engine/network/kube-proxy/nftables/tables.ts
   preloadFor: ipvs nftables
+static-pods:
+  modules:
+    - engine/api/kubeadm/former-probes.ts
+    - engine/api/kubeadm/static-pods.ts
+    - engine/node/os/processes/secure-port.ts
+  preloadFor: kubeadm manifests hasMetricsPod
 kubeadm:
   modules: [engine/node/component-startup/index.ts, engine/api/x509/openssl.ts]
   preloadFor: kubeadm openssl crictl systemctl etcdctl host-local cluster-autoscaler

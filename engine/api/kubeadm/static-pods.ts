@@ -1,19 +1,17 @@
 // Generates the control plane's static Pod manifests. Follows kubeadm 1.34.3 `init phase control-plane all` and `init
 // phase etcd local`, with the image versions of 1.36.
-// Not modeled: HTTPS probes, certificate mounts outside the PKI directory.
+// Not modeled: annotations, certificate mounts outside the PKI directory.
 import { printYaml } from "../yaml/print.ts";
 import { type ClusterConfiguration, type ComponentExtras, type ExtraVolume, imageOf } from "./cluster-configuration.ts";
+import { type ComponentName, probesOf } from "./probes.ts";
 
 const PKI = "/etc/kubernetes/pki";
 
 interface Component {
-  readonly name: string;
+  readonly name: ComponentName;
   /** One on each line, without the dashes; kubeadm sorts them. */
   readonly flags: string;
   readonly cpu: string;
-  readonly port: number;
-  /** The HTTP path of the liveness probe. */
-  readonly healthPath: string;
   /** The host directories and files to mount, by volume name. */
   readonly hostPaths: Readonly<Record<string, string>>;
 }
@@ -45,8 +43,6 @@ snapshot-count=10000
 trusted-ca-file=${PKI}/etcd/ca.crt
 watch-progress-notify-interval=5s`,
     cpu: "100m",
-    port: 2381,
-    healthPath: "/livez",
     hostPaths: { "etcd-data": dataDir, "etcd-certs": `${PKI}/etcd` },
   };
 }
@@ -83,8 +79,6 @@ service-cluster-ip-range=10.96.0.0/12
 tls-cert-file=${PKI}/apiserver.crt
 tls-private-key-file=${PKI}/apiserver.key`,
     cpu: "250m",
-    port: 6443,
-    healthPath: "/livez",
     hostPaths: { "k8s-certs": PKI },
   };
 }
@@ -110,8 +104,6 @@ service-account-private-key-file=${PKI}/sa.key
 service-cluster-ip-range=10.96.0.0/12
 use-service-account-credentials=true`,
   cpu: "200m",
-  port: 10_257,
-  healthPath: "/healthz",
   hostPaths: { "k8s-certs": PKI, [KUBECONFIG]: "/etc/kubernetes/controller-manager.conf" },
 };
 
@@ -124,8 +116,6 @@ bind-address=127.0.0.1
 kubeconfig=/etc/kubernetes/scheduler.conf
 leader-elect=true`,
   cpu: "100m",
-  port: 10_259,
-  healthPath: "/livez",
   hostPaths: { [KUBECONFIG]: "/etc/kubernetes/scheduler.conf" },
 };
 
@@ -149,7 +139,7 @@ export function staticPods(
   return Object.fromEntries(
     components.map(([component, extras]) => [
       `${component.name}.yaml`,
-      printYaml(podOf(component, imageOf(component.name, configuration), extras)),
+      printYaml(podOf(component, { image: imageOf(component.name, configuration), ip }, extras)),
     ]),
   );
 }
@@ -157,8 +147,8 @@ export function staticPods(
 const CIDR_FLAGS = /\n(?:allocate-node-cidrs|cluster-cidr|service-cluster-ip-range)=.*/g;
 
 function podOf(
-  { name, flags, cpu, port, healthPath, hostPaths }: Component,
-  image: string,
+  { name, flags, cpu, hostPaths }: Component,
+  { image, ip }: { readonly image: string; readonly ip: string },
   { extraArgs = [], extraVolumes = [] }: ComponentExtras,
 ): object {
   const defaultFlags = flags
@@ -166,7 +156,6 @@ function podOf(
     .split("\n")
     .filter((flag) => !extraArgs.some((extra) => flag.startsWith(`${extra.name}=`)));
   const allFlags = [...defaultFlags, ...extraArgs.map((extra) => `${extra.name}=${extra.value}`)];
-  const probe = { httpGet: { path: healthPath, port }, initialDelaySeconds: 10, periodSeconds: 10, timeoutSeconds: 15 };
   const volumes = volumesOf(hostPaths, extraVolumes);
   const mounts = volumes.map(({ mountPath, name: volume, readOnly }) => ({
     mountPath,
@@ -183,10 +172,9 @@ function podOf(
           command: [name, ...allFlags.map((flag) => `--${flag}`)],
           image,
           imagePullPolicy: "IfNotPresent",
-          livenessProbe: { failureThreshold: 8, ...probe },
           name,
           resources: { requests: { cpu } },
-          startupProbe: { failureThreshold: 24, ...probe },
+          ...probesOf(name, ip, { extraArgs }),
           volumeMounts: mounts,
         },
       ],

@@ -1,6 +1,7 @@
 import type { AutoscalerOptions } from "../../addons/cluster-autoscaler/options.ts";
 import type { AddonName } from "../../addons/index.ts";
 import { configurationAt, imageOf } from "../../api/kubeadm/cluster-configuration.ts";
+import { withFormerProbes } from "../../api/kubeadm/former-probes.ts";
 import { staticPods } from "../../api/kubeadm/static-pods.ts";
 import type { Preparation } from "../../node/os/system/system.ts";
 import { machineNames, type NodeGroup } from "../../addons/machines/kinds.ts";
@@ -275,6 +276,17 @@ export function kubeadmCluster(count: number, version?: string): Topology {
     addOns: ["kubeadm", "kubeadm-access"],
     ...(version === undefined ? {} : { version }),
   };
+}
+
+/** The topology with the control plane's probes of the releases up to 0.11.0. */
+export function withFormerManifests(topology: Topology): Topology {
+  const nodes = topology.nodes.map((node, index) => {
+    if (node.manifests === undefined) return node;
+    const ip = nodeIpOf(topology, index);
+    const files = Object.entries(node.manifests).map(([file, text]) => [file, withFormerProbes(text, ip)] as const);
+    return { ...node, manifests: Object.fromEntries(files) };
+  });
+  return { ...topology, nodes };
 }
 
 /**

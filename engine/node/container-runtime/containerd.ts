@@ -353,8 +353,8 @@ function watch(
   message: Extract<Message, { readonly kind: "watch" }>,
   moment: Moment,
 ): Outcome<RuntimeState> {
-  const { id, container, ip, check, isRun } = message;
-  const blocked = probeBlockage(state, message, pathTester(state, moment.now));
+  const { id, container, ip, check, isRun, isPathTested } = message;
+  const blocked = isPathTested ? undefined : probeBlockage(state, message, pathTester(state, moment.now));
   const notices = { gaps: [], omissions: [] };
   const result = evaluateProbe(state, { container, ip, check, blocked }, moment.now, notices);
   const watches = set(state.watches, id, { id, container, ip, check, last: result, blocked });

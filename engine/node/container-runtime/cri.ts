@@ -426,6 +426,8 @@ export type ToWatch =
       readonly check: ProbeAction;
       /** The probe is due now, so what its command writes is kept. */
       readonly isRun?: true;
+      /** The check counts only after another one has passed on the same network path, which therefore needs no test now. */
+      readonly isPathTested?: true;
     }
   | { readonly kind: "unwatch"; readonly id: number }
   /** The ports at which Services or a port-forward expect a placeholder. This is not part of Kubernetes. */

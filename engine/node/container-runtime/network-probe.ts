@@ -60,10 +60,10 @@ function urlOf({ isTls, host, port, path }: HttpExchange, ip: string): string {
 }
 
 function sendOnce(state: RuntimeState, { ip, blocked, sandbox, now }: Target, exchange: Exchange): Answered {
-  // The kubelet's loopback address is the node's, which kubeadm's real probes use.
+  // The kubelet's loopback address is the node's, which kubeadm's probes use.
   const isLoopback = ip === "127.0.0.1";
   const client = isLoopback ? ip : probeSource(state, ip);
-  if (isLoopback && isBoundElsewhere(state, exchange.port, client))
+  if ((isLoopback || ip === state.settings.node.ip) && isBoundElsewhere(state, exchange.port, client))
     return { kind: "answered", answer: { kind: "refused" } };
   const pod = { ip: isLoopback ? state.settings.node.ip : ip, sandbox };
   const answer = blocked ?? podResponse(state, pod, withClientAddress(client, exchange), now);

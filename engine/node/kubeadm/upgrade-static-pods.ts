@@ -1,4 +1,5 @@
 // Replaces the static Pods of a control plane node, one after another. After kubeadm 1.34.3, phases/upgrade/staticpods.go. Not modeled: the backup of etcd's data.
+import { withFormerProbes } from "../../api/kubeadm/former-probes.ts";
 import { type ClusterConfiguration, imageOf } from "../../api/kubeadm/cluster-configuration.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";
 import { type ToolResult, stdoutResult } from "../../foundations/posix/tool.ts";
@@ -37,13 +38,18 @@ export function changedComponents(
   invocation: KubeadmInvocation,
   configuration: ClusterConfiguration,
 ): readonly string[] {
-  const changed = Object.keys(CERTIFICATES).filter(
-    (name) => fileAt(invocation.context.disk, pathOf(name))?.text !== manifestOf(name, invocation, configuration),
-  );
+  const changed = Object.keys(CERTIFICATES).filter((name) => !isCurrent(name, invocation, configuration));
   // etcd restarts with the API server, to load its renewed certificates.
   return changed.includes("kube-apiserver") && renewsCertificates(invocation)
     ? [...new Set(["etcd", ...changed])]
     : changed;
+}
+
+/** Compares as the kubelet does, which restarts nothing if only the probes have changed from their former form. */
+function isCurrent(name: string, invocation: KubeadmInvocation, configuration: ClusterConfiguration): boolean {
+  const { context, site } = invocation;
+  const text = fileAt(context.disk, pathOf(name))?.text ?? "";
+  return withFormerProbes(text, site.ip) === withFormerProbes(manifestOf(name, invocation, configuration), site.ip);
 }
 
 function renewsCertificates({ value }: KubeadmInvocation): boolean {
@@ -84,18 +90,19 @@ function replaceManifest(invocation: KubeadmInvocation, name: string, rollout: S
   const backup = `${backupsOf(rollout)}/${name}.yaml`;
   const before = fileAt(invocation.context.disk, path)?.text ?? "";
   const after = manifestOf(name, invocation, rollout.configuration);
+  const isSame = isCurrent(name, invocation, rollout.configuration);
   const stderr = name === "etcd" ? dataDirectoryNotice(invocation, rollout.configuration) : "";
   rememberManifests(invocation, rollout.configuration);
   writeFiles(invocation.context, { [backup]: before, [path]: after });
   const printed = log(
     ...renewed.map((certificate) => `Renewing ${certificate} certificate`),
-    before === after
+    isSame
       ? `Restarting the ${name} static pod and backing up its manifest to "${backup}"`
       : `Moving new manifest to "${path}" and backing up old manifest to "${backup}"`,
     "Waiting for the kubelet to restart the component",
     "This can take up to 5m0s",
   );
-  return before === after
+  return isSame
     ? { ...printed, script: `crictl stop ${containerOf(invocation, name)?.view.id} >/dev/null 2>&1; true` }
     : { ...printed, stderr };
 }

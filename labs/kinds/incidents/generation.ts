@@ -1,6 +1,7 @@
 // A generation is one way to draw and build incidents. A code names its generation, so it opens the same incident in
 // every later release. In the first, the cluster is a minute old. From the second on, it has a past. The
 // third adds the shapes other than three tiers. In the fourth, no commit message or annotation points at a cause.
+// The fifth has kubeadm's probes in the control plane's manifests.
 import type { DataFiles } from "../../templating/data-files.ts";
 import { readRoutines } from "./routine-catalog.ts";
 
@@ -12,7 +13,7 @@ export interface Generation {
 
 export const FIRST_GENERATION: Generation = { number: 1, routines: 0 };
 
-const LATEST_NUMBER = 4;
+const LATEST_NUMBER = 5;
 
 /** Begins the codes of all later generations. The first has a level or 0 here, so its releases reject them. */
 const MARK = 15;
@@ -33,6 +34,11 @@ export function isRevised({ number }: Generation): boolean {
 /** From the fourth generation on, what people wrote about a cause looks like what they wrote about any other change. */
 export function isDiscreet({ number }: Generation): boolean {
   return number >= 4;
+}
+
+/** Readiness probes take steps, so the earlier generations keep the manifests that had none. */
+export function hasKubeadmProbes({ number }: Generation): boolean {
+  return number >= 5;
 }
 
 export function withGeneration(generation: Generation, numbers: readonly number[]): readonly number[] {

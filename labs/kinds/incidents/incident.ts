@@ -1,5 +1,5 @@
 // Makes the lab of an incident: an application, the earlier changes, and the ticket.
-import type { World } from "@workbook/engine";
+import { withFormerManifests, type World } from "@workbook/engine";
 import { resourceNamed } from "../../format/cluster.ts";
 import type { ConditionSpec, LabSpec } from "../../format/spec.ts";
 import type { Generated } from "../../templating/assemble.ts";
@@ -13,7 +13,7 @@ import { applicationTextsOf } from "./application-texts.ts";
 import { type CheckId, CHECKS, type SharedText, type WrongFix } from "./catalog.ts";
 import type { Cause, Change } from "./change.ts";
 import { checksOf, type NamedFix } from "./checks.ts";
-import { hasPast, isRevised } from "./generation.ts";
+import { hasKubeadmProbes, hasPast, isRevised } from "./generation.ts";
 import { historyOf } from "./history.ts";
 import { customersOf } from "./customers.ts";
 import type { Gauge } from "./gauge.ts";
@@ -113,8 +113,14 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
     cases: casesOf(causes, application.delivery === undefined ? fixes : []),
   };
   const generated = assembleIncident(source, code);
-  const lab = withMonitor(generated.lab, application, plan);
+  const lab = withMonitor(withManifestsOf(plan, generated.lab), application, plan);
   return { ...generated, lab, plan, application, symptom, causes, changes, fixes, code };
+}
+
+/** An incident on one subject names no generation, and never had the former probes. */
+function withManifestsOf({ generation, subject }: IncidentPlan, lab: Lab): Lab {
+  const isFormer = subject === undefined && !hasKubeadmProbes(generation);
+  return isFormer ? { ...lab, cluster: withFormerManifests(lab.cluster) } : lab;
 }
 
 function stuckWorkloadOf({ subject }: IncidentPlan, [cause]: readonly Cause[]): string {

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { sortedDeeply } from "@workbook/engine";
+import { sortedDeeply, withFormerManifests } from "@workbook/engine";
 import { directoryAppliedBy, type Lab } from "@workbook/labs";
 import { withoutCommentLines } from "../../assignment/untouched.ts";
 
@@ -11,7 +11,9 @@ const HASH_LENGTH = 16;
  * so the version represents the rules: `npm run verdicts` refuses to record a changed verdict under a released version.
  */
 export function labHash(lab: Lab): string {
-  const { id, version, cluster, graded, seed, setUp, takesCommands, play } = lab;
+  const { id, version, graded, seed, setUp, takesCommands, play } = lab;
+  // kubeadm's probes come from the engine, not from the lab's author, so they are hashed in the form that was first pinned.
+  const cluster = withFormerManifests(lab.cluster);
   const predictions = lab.predictions.map(({ aliases: _aliases, ...question }) => question);
   // A stage names a directory. The command that applies it is generated, and may be improved.
   const handIn = lab.handIn.map((line) => directoryAppliedBy(lab, line) ?? line);

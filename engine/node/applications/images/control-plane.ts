@@ -56,6 +56,14 @@ function withServerChanges(image: Image, change: (program: ServerProgram) => Par
   return { ...image, servers: Object.fromEntries(servers) };
 }
 
+/** A component that is built on the API server's library serves HTTPS, with these health endpoints. */
+function secureComponent(repository: string, spec: ComponentSpec, health = ["/livez", "/readyz", "/healthz"]): Image {
+  return withServerChanges(component(repository, spec), ({ ports, paths }) => ({
+    ports: ports.map((port) => ({ ...port, isSecurePort: true })),
+    paths: Object.fromEntries(Object.entries(paths).filter(([path]) => path === "/metrics" || health.includes(path))),
+  }));
+}
+
 /** etcd also serves gRPC health checks. Source: kubernetes.io, Configure Liveness, Readiness and Startup Probes. */
 const etcd: Image = withServerChanges(
   component("etcd", { port: 2381, memoryMebibytes: 50, cpuMilli: 20, versionsBelow: "3.7" }),
@@ -94,7 +102,7 @@ const fluxImages: readonly Image[] = ["source", "kustomize", "helm", "notificati
 }));
 
 export const controlPlaneImages: readonly Image[] = [
-  component("kube-apiserver", { port: 6443, memoryMebibytes: 260, cpuMilli: 40 }),
+  secureComponent("kube-apiserver", { port: 6443, memoryMebibytes: 260, cpuMilli: 40 }),
   {
     ...etcd,
     servers: {
@@ -103,10 +111,15 @@ export const controlPlaneImages: readonly Image[] = [
       etcdutl: server({ name: "etcdutl", version: "" }),
     },
   },
-  component("kube-controller-manager", { port: 10_257, memoryMebibytes: 50, cpuMilli: 15 }),
-  component("kube-scheduler", { port: 10_259, memoryMebibytes: 25, cpuMilli: 5 }),
+  secureComponent("kube-controller-manager", { port: 10_257, memoryMebibytes: 50, cpuMilli: 15 }, ["/healthz"]),
+  secureComponent("kube-scheduler", { port: 10_259, memoryMebibytes: 25, cpuMilli: 5 }),
   component("kube-proxy", { port: 10_256, memoryMebibytes: 20, cpuMilli: 1 }),
-  component("metrics-server/metrics-server", { port: 10_250, memoryMebibytes: 20, cpuMilli: 3, versionsBelow: "0.20" }),
+  secureComponent("metrics-server/metrics-server", {
+    port: 10_250,
+    memoryMebibytes: 20,
+    cpuMilli: 3,
+    versionsBelow: "0.20",
+  }),
   coredns,
   ...fluxImages,
 ];

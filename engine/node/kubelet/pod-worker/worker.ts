@@ -255,7 +255,8 @@ function queueWork(turn: KubeletTurn, worker: PodWorker, result: JobResult): voi
 
 /**
  * Whether a periodic resync could have a visible effect: refreshing a volume, triggering a readiness probe or creating
- * a mirror Pod.
+ * a mirror Pod. A static Pod's readiness is left to its ticker, because a resync shifts the jitter of all later ones, on
+ * which the names in stored answers depend.
  */
 function needsResync(turn: KubeletTurn, worker: PodWorker): boolean {
   const hasSources = (worker.pod.spec.volumes ?? []).some(hasChangingSource);
@@ -263,7 +264,7 @@ function needsResync(turn: KubeletTurn, worker: PodWorker): boolean {
   const isUnready = (status?.containerStatuses ?? []).some(
     (it) => !it.ready && get(turn.state.probes, `${worker.uid} ${it.name} readiness`) !== undefined,
   );
-  return hasSources || isUnready || lacksMirror(turn, worker.pod);
+  return hasSources || (isUnready && !isStaticPod(worker.pod)) || lacksMirror(turn, worker.pod);
 }
 
 function lacksMirror(turn: KubeletTurn, pod: Pod): boolean {

@@ -14,6 +14,7 @@ import { checkOf, hostOf, evaluateProbe, periodOf, type ProbeOutcome, timeoutOf 
 import { execProblem, reportResult } from "./results.ts";
 import { delayEnd, tickFrom, ticksBetween } from "./ticks.ts";
 import { recordContainerEvent } from "../record-event.ts";
+import { isStaticPod } from "../static-pods/static-pods.ts";
 import type { ProbeType, ProbeWorker, KubeletTurn, PodWorker } from "../state.ts";
 
 const TYPES: readonly ProbeType[] = ["startup", "readiness", "liveness"];
@@ -321,6 +322,7 @@ function doProbe(turn: KubeletTurn, initial: ProbeWorker, at: Millis, isFresh = 
   const target = targetOf(turn, initial);
   const id = idOf(status);
   if (status === undefined || target === undefined || id === "" || initial.isStopped) return storeProbe(turn, initial);
+  if (status.state?.running && !status.started && followsStartup(initial, target)) return storeProbe(turn, initial);
   const probe =
     id === initial.containerId
       ? initial
@@ -428,9 +430,20 @@ function watchCheck(turn: KubeletTurn, probe: ProbeWorker, target: ProbeTarget):
     ip: hostOf(target.spec, target.ip),
     check,
     ...(isRun ? { isRun } : {}),
+    ...(followsStartup(probe, target) && { isPathTested: true }),
   };
   turn.effects.push({ kind: "send", to: turn.state.settings.runtime, message });
   return next;
+}
+
+/**
+ * Whether it is a static Pod's readiness probe with the address of the startup probe. It is watched only once that has
+ * passed, and relies on its test of the network path. Each further test would change the runtime's later random numbers,
+ * and with them the tokens in stored answers.
+ */
+function followsStartup({ type }: ProbeWorker, { pod, container, spec: { httpGet } }: ProbeTarget): boolean {
+  const startup = type === "readiness" && isStaticPod(pod) ? container.startupProbe?.httpGet : undefined;
+  return startup !== undefined && startup.port === httpGet?.port && startup.host === httpGet.host;
 }
 
 /** Handles a new result from a watched check. */

@@ -3,6 +3,7 @@ import type { Draft } from "../../../api/object.ts";
 import type { Container } from "../../../api/generated/stored.ts";
 import type { Pod } from "../pod-type.ts";
 import { rfc3339Micro } from "../../../foundations/formats/time.ts";
+import { upgradeProbes, withFormerProbes } from "../../../api/kubeadm/former-probes.ts";
 import { readStaticPod } from "../../../api/static-pod.ts";
 import { checkResourcesFit } from "../admission.ts";
 import { recordPodEvent } from "../record-event.ts";
@@ -119,9 +120,10 @@ function withDefaults(
   from: { readonly file: string; readonly text: string; readonly pod: Draft<Pod> },
 ): Pod {
   const { state, now } = turn;
-  const { name: nodeName } = state.settings.node;
+  const { name: nodeName, ip } = state.settings.node;
   const { metadata, spec } = from.pod;
-  const uid = metadata.uid ?? hashOf(`host:${nodeName}\nfile:${from.file}\n${from.text}`);
+  // Pods start in the order of their UIDs, and the tokens and generated names in stored answers depend on that order.
+  const uid = metadata.uid ?? hashOf(`host:${nodeName}\nfile:${from.file}\n${withFormerProbes(from.text, ip)}`);
   const seenAt = rfc3339Micro(state.epochMillis + now).replace(/\.?0+Z$/, "Z");
   const annotations = {
     ...metadata.annotations,
@@ -146,7 +148,7 @@ function withDefaults(
       schedulerName: "default-scheduler",
       ...spec,
       nodeName,
-      containers: spec.containers.map(withContainerDefaults),
+      containers: spec.containers.map(upgradeProbes).map(withContainerDefaults),
       ...(spec.initContainers === undefined ? {} : { initContainers: spec.initContainers.map(withContainerDefaults) }),
       tolerations: [...(spec.tolerations ?? []), { operator: "Exists", effect: "NoExecute" }],
     },

@@ -4,7 +4,7 @@ import { KUBEADM_SERVER } from "../../../api/kubelet-configuration.ts";
 import { values } from "../../../foundations/kernel/sorted-map.ts";
 import { type Container, type RuntimeState, sandboxOf } from "../../state.ts";
 import { serversIn } from "./servers-in.ts";
-import { KUBELET_PORT } from "./well-known.ts";
+import { API_PORT, CONTROLLER_MANAGER_PORT, KUBELET_PORT, SCHEDULER_PORT } from "./well-known.ts";
 
 interface BoundSocket {
   /** `*` for every address, which is how `ss` shows a Go server that accepts IPv4 and IPv6. */
@@ -42,9 +42,9 @@ export function kubeletSockets({ kubelet, settings }: RuntimeState): KubeletSock
 }
 
 const SECURE_PORTS: Readonly<Record<string, number>> = {
-  "kube-apiserver": 6443,
-  "kube-controller-manager": 10_257,
-  "kube-scheduler": 10_259,
+  "kube-apiserver": API_PORT,
+  "kube-controller-manager": CONTROLLER_MANAGER_PORT,
+  "kube-scheduler": SCHEDULER_PORT,
 };
 
 const ETCD_URLS: Readonly<Record<string, string>> = {

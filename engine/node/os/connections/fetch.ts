@@ -13,7 +13,7 @@ import { type ConnectResult, ON_NODE, type OpenConnection, type ConnectOptions }
 import { payloadsOf } from "./payloads.ts";
 import { transferData, open, waitForTimeout } from "./sockets.ts";
 import { acceptsDefaultCertificate, keyMismatch, requestAfterHandshake } from "./served-tls.ts";
-import { API_PORT, ETCD_PORTS, KUBELET_PORT } from "./well-known.ts";
+import { API_PORT, ETCD_PORTS, HANDSHAKE_PORTS, SELF_SIGNED_PORTS } from "./well-known.ts";
 import type { NetworkAccess } from "./network-state.ts";
 import { withHealthCheckHead } from "./web-responses.ts";
 
@@ -99,9 +99,6 @@ function datagramOf(exchange: Exchange): Pick<ConnectOptions, "datagram" | "sour
   return { ...exchange.udp, datagram: { bytes: exchange.body?.length ?? 0, text: exchange.body ?? "" } };
 }
 
-/** The components whose TLS is modeled in a handshake of its own. */
-const HANDSHAKE_PORTS: readonly number[] = [API_PORT, ETCD_PORTS.client, KUBELET_PORT];
-
 function respond(state: RuntimeState, connection: OpenConnection, request: Request): FetchResponse {
   const { exchange } = request;
   const { responder, client, port } = connection;
@@ -115,6 +112,7 @@ function respond(state: RuntimeState, connection: OpenConnection, request: Reque
   const isPlain =
     exchange.tls === undefined &&
     port !== ETCD_PORTS.client &&
+    !verifiesSelfSigned(exchange) &&
     (!isApiServer ||
       exchange.trusts === undefined ||
       acceptsDefaultCertificate(state, exchange, { name: hostOf(host), ip }));
@@ -124,6 +122,10 @@ function respond(state: RuntimeState, connection: OpenConnection, request: Reque
       ? requestFromHost(state, host, { kind: "connect", ip, client, exchange: next, isOpen: true }, request)
       : send(next);
   return requestAfterHandshake(exchange, shakeHands, send);
+}
+
+function verifiesSelfSigned({ port, isWary, trusts }: Extract<Exchange, { readonly kind: "http" }>): boolean {
+  return SELF_SIGNED_PORTS.includes(port) && (isWary === true || trusts !== undefined);
 }
 
 function deliver(

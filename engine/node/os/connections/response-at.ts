@@ -8,7 +8,7 @@ import { asSeenByPool, pooledResponse } from "./pooled-response.ts";
 import { isBoundElsewhere } from "./bound-addresses.ts";
 import { open, networkNamespaceAt } from "./sockets.ts";
 import { answerAsEtcd, answerHandshake } from "./served-tls.ts";
-import { API_PORT, ETCD_PORTS, KUBELET_PORT } from "./well-known.ts";
+import { ETCD_PORTS, HANDSHAKE_PORTS } from "./well-known.ts";
 import { accepts, serverResponse, listensOn } from "../processes/server.ts";
 import { serversOf } from "./servers-in.ts";
 import { completeResponse } from "./web-responses.ts";
@@ -47,8 +47,8 @@ export function respondToRequest(
   if (ip === state.settings.node.ip && isBoundElsewhere(state, exchange.port, client)) return { kind: "refused" };
   if (ip === state.settings.node.ip && exchange.kind === "http" && exchange.isTls === true) {
     const send = (next: Exchange): FetchResponse => respondToRequest(state, { ...request, exchange: next }, []);
-    const isComponent = [API_PORT, ETCD_PORTS.client, KUBELET_PORT].includes(exchange.port);
-    if (isComponent && exchange.tls?.isHandshakeOnly === true) return answerHandshake(state, exchange, now, send);
+    if (HANDSHAKE_PORTS.includes(exchange.port) && exchange.tls?.isHandshakeOnly === true)
+      return answerHandshake(state, exchange, now, send);
     if (exchange.port === ETCD_PORTS.client) return answerAsEtcd(exchange, (next) => responseAt(state, ip, next, now));
   }
   const own = ip === state.settings.node.ip ? nodePortResponse(state, exchange, client) : undefined;

@@ -1,4 +1,4 @@
-// TLS at the ports of the API server, etcd and the kubelet.
+// TLS at the ports of the control plane and the kubelet.
 import { handshake, type TlsServer } from "../../../api/x509/handshake.ts";
 import { readCertificate } from "../../../api/x509/read-certificate.ts";
 import type { Identity } from "../../../api/wire.ts";
@@ -18,7 +18,7 @@ import type { RuntimeState } from "../../state.ts";
 import { fileAt } from "../files/file-system.ts";
 import { nodeDisk } from "../files/node-disk.ts";
 import { apiServerDaemon } from "../system/running-daemons.ts";
-import { API_PORT, ETCD_PORTS } from "./well-known.ts";
+import { API_PORT, ETCD_PORTS, SELF_SIGNED_PORTS } from "./well-known.ts";
 
 type HttpExchange = Extract<Exchange, { readonly kind: "http" }>;
 
@@ -100,8 +100,12 @@ function serverAt(state: RuntimeState, port: number): TlsServer {
       file("/etc/kubernetes/pki/etcd/server.crt") ?? defaultCertificate("etcd-server", node, installedAt);
     return { certificate, isHttp2: true, clientAuthorities: ["etcd-ca"] };
   }
+  if (SELF_SIGNED_PORTS.includes(port)) {
+    const certificate = selfSignedCertificate("localhost", state.epochMillis);
+    return { certificate, isHttp2: true, clientAuthorities: ["kubernetes", "front-proxy-ca"] };
+  }
   if (port !== API_PORT) {
-    const certificate = file("/var/lib/kubelet/pki/kubelet.crt") ?? kubeletCertificate(node.name, installedAt);
+    const certificate = file("/var/lib/kubelet/pki/kubelet.crt") ?? selfSignedCertificate(node.name, installedAt);
     return { certificate, isHttp2: true, clientAuthorities: ["kubernetes"] };
   }
   const daemon = apiServerDaemon(state);
@@ -122,15 +126,15 @@ function defaultCertificate(name: string, node: NodeNameAndIp, from: number): st
     : issueCertificate(spec, { commonName: spec.commonName(node), hosts: spec.hosts?.(node) ?? [], from });
 }
 
-/** The kubelet signs its serving certificate with a CA of its own. Source: client-go util/cert, GenerateSelfSignedCertKey. */
-function kubeletCertificate(node: string, createdAt: number): string {
+/** A serving certificate, with a CA of its own. Source: client-go util/cert, GenerateSelfSignedCertKey. */
+function selfSignedCertificate(host: string, createdAt: number): string {
   const seconds = Math.floor(createdAt / 1000);
-  const issuer = { ...CLUSTER_AUTHORITY, subject: nameOf(`${node}-ca@${seconds}`) };
+  const issuer = { ...CLUSTER_AUTHORITY, subject: nameOf(`${host}-ca@${seconds}`) };
   const from = createdAt - 3_600_000;
   const common = { ...issuer, from, until: from + 365 * 86_400_000 };
   return [
     issue(
-      { ...common, subject: nameOf(`${node}@${seconds}`), serial: 2n, use: "server", hosts: [node] },
+      { ...common, subject: nameOf(`${host}@${seconds}`), serial: 2n, use: "server", hosts: [host] },
       issuer,
       fakeSignature,
     ),

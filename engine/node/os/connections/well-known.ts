@@ -2,6 +2,8 @@
 
 /** Source: kube-apiserver --secure-port. */
 export const API_PORT = 6443;
+export const CONTROLLER_MANAGER_PORT = 10_257;
+export const SCHEDULER_PORT = 10_259;
 
 /** Source: kubelet --port. */
 export const KUBELET_PORT = 10_250;
@@ -17,3 +19,9 @@ export const CLUSTER_DNS = "10.96.0.10";
 
 /** The machine that hosts the nodes, and their gateway. Source: test/parity/data/kubectl/002, the first address of the node network. */
 export const HOST_MACHINE = "192.168.64.1";
+
+/** These components sign a certificate for localhost when they start. */
+export const SELF_SIGNED_PORTS: readonly number[] = [CONTROLLER_MANAGER_PORT, SCHEDULER_PORT];
+
+/** The components whose TLS is modeled in a handshake of its own. */
+export const HANDSHAKE_PORTS: readonly number[] = [API_PORT, ETCD_PORTS.client, KUBELET_PORT, ...SELF_SIGNED_PORTS];

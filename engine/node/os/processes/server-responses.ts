@@ -1,6 +1,7 @@
 // What a running server replies in each protocol, and how long that takes.
 import { serveFromRoot } from "./served-files.ts";
 import { rawResponse } from "./raw-responses.ts";
+import { refusalAtSecurePort } from "./secure-port.ts";
 import { siteResponseFor, siteFor } from "../../applications/nginx/respond.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { forEach, get } from "../../../foundations/kernel/sorted-map.ts";
@@ -30,10 +31,13 @@ export function protocolResponse(
   exchange: Exclude<Exchange, { readonly kind: "tcp" }>,
   { condition, now, latencyMillis }: ResponseContext,
 ): Answer {
-  const { protocol, handler } = server.program.ports.find((listener) => listener.port === exchange.port) ?? {};
+  const { protocol, handler, isSecurePort } =
+    server.program.ports.find((listener) => listener.port === exchange.port) ?? {};
   if (server.program.reply !== undefined) return rawResponse(server.program.reply, latencyMillis);
   if (exchange.kind !== protocol) return { kind: "silent" };
   if (exchange.kind === "http" && handler !== undefined) return { kind: "http", status: 404, latencyMillis, handler };
+  const refusal = isSecurePort && exchange.kind === "http" ? refusalAtSecurePort(exchange, latencyMillis) : undefined;
+  if (refusal !== undefined) return refusal;
   // The response is not TLS, so the client aborts the handshake.
   if (exchange.kind === "http" && exchange.isTls === true && !hasCertificate(server.program, exchange.port))
     return { kind: "accepted", latencyMillis };
@@ -44,8 +48,8 @@ export function protocolResponse(
 /** Among the catalog's programs, only Kubernetes components, webhooks and nginx with `ssl` have a certificate. */
 export function hasCertificate({ paths, ports }: ServerProgram, port: number): boolean {
   return (
-    ports.some((listener) => listener.port === port && listener.hasTls === true) ||
-    [443, 6443, 10_257, 10_259].includes(port) ||
+    ports.some((listener) => listener.port === port && (listener.hasTls ?? listener.isSecurePort) === true) ||
+    port === 443 ||
     Object.values(paths).some((path) => path.admission !== undefined)
   );
 }

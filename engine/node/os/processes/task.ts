@@ -187,6 +187,8 @@ export interface ListenedPort {
   readonly address?: string;
   /** It accepts TLS. Its certificate is not modeled. */
   readonly hasTls?: true;
+  /** A Kubernetes component's secure port: see secure-port.ts. */
+  readonly isSecurePort?: true;
   /** The process of the world that answers requests in the program's place. */
   readonly handler?: Address;
 }

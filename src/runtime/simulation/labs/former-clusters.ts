@@ -1,5 +1,5 @@
 // A stored cluster is replayed from boot, so it needs the topology that its chapter had when it was started.
-import { type Topology, workers } from "@workbook/engine";
+import { type Topology, withFormerManifests, workers } from "@workbook/engine";
 
 interface Release {
   readonly engineVersion: string;
@@ -85,6 +85,15 @@ export function formerCluster(chapter: string, engineVersion: string | undefined
   return last === undefined ? undefined : { ...workers(2), ...last.overrides[chapter] };
 }
 
+/** The last release whose control plane lacked kubeadm's probes. */
+const LAST_WITH_FORMER_PROBES = "0.11.0";
+
+/** A topology with the static Pod manifests of a release. */
+export function withManifestsOf(engineVersion: string | undefined, topology: Topology): Topology {
+  const isFormer = releasesSince(engineVersion).some((release) => release.engineVersion === LAST_WITH_FORMER_PROBES);
+  return isFormer ? withFormerManifests(topology) : topology;
+}
+
 /** Numbers a chapter's topologies from 1. Without a release, returns the number of today's. */
 export function clusterVersion(chapter: string, engineVersion: string | undefined): number {
   return 1 + changesSince(chapter, RELEASES[0]?.engineVersion).length - changesSince(chapter, engineVersion).length;
@@ -98,6 +107,10 @@ export function releasesWithFormerCluster(chapter: string): readonly string[] {
 }
 
 function changesSince(chapter: string, engineVersion: string | undefined): readonly Release[] {
+  return releasesSince(engineVersion).filter(({ overrides }) => Object.hasOwn(overrides, chapter));
+}
+
+function releasesSince(engineVersion: string | undefined): readonly Release[] {
   const first = RELEASES.findIndex((release) => release.engineVersion === engineVersion);
-  return first < 0 ? [] : RELEASES.slice(first).filter(({ overrides }) => Object.hasOwn(overrides, chapter));
+  return first < 0 ? [] : RELEASES.slice(first);
 }

@@ -4,7 +4,7 @@ import { ETCD_CLUSTER, isFreeCluster, STARTER_FILES } from "../../protocol/free-
 import { type LabMoment, releaseOf } from "../../protocol/moment.ts";
 import { chapterOf, QUESTION_PLAYGROUND } from "../../protocol/playground.ts";
 import { questionWorldOf, questionRunOf } from "./question-cluster.ts";
-import { clusterVersion, formerCluster } from "./former-clusters.ts";
+import { clusterVersion, formerCluster, withManifestsOf } from "./former-clusters.ts";
 
 /** Version 1 of the free clusters had no Pod for metrics-server, and versions 1 and 2 opened empty. */
 const FREE_VERSION = 3;
@@ -59,7 +59,7 @@ export function playgroundLab(id: string, moment?: LabMoment): Lab {
   }
   const chapter = chapterOf(id);
   const release = moment === undefined ? undefined : releaseOf(moment);
-  const topology = formerCluster(chapter, release) ?? clusterOfChapter(chapter);
+  const topology = withManifestsOf(release, formerCluster(chapter, release) ?? clusterOfChapter(chapter));
   const cluster = { ...topology, unknownImages: "placeholder" } as const;
   const setUp = cluster.addOns === undefined ? [] : [`sleep ${SETTLING_SECONDS}`];
   return { ...UNGRADED, id, version: clusterVersion(chapter, release), cluster, seed: CHAPTER_SEED, setUp };
