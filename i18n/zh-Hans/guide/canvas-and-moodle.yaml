@@ -16,28 +16,19 @@ meta.description:
 
     在导出名单的地方上传 `import.csv`。其中是每位学员的总分，已按导出文件中这份作业的满分折算，所以 `--lab` 不能只指定作业的一部分。要去掉某一项，请加上 `--weight ID=0`。
 who-gets-no-row:
-  source: cghzij
-  linted: v1digc
+  source: 8jk8d4
+  linted: 6knzdy
   text: |-
     ## 哪些学员不会写入
 
-    没有写入 `import.csv` 的学员，导入后成绩不变。命令会逐一列出这些学员，并说明原因：
-
-    - 什么都没交。`--zero-missing` 会给 0 分，除非从 Canvas 下载的作业中有小组。
-    - 导出文件中已有更高的成绩或字母等级。`--lower-grades` 会覆盖它。
-    - 学员已获准免交。
-    - 部分作答未能读取或达到了上限；或者某一项没得满分，而学员添加的某个文件可能含有它的答案，却未被读取。
-    - 两个答案分不清先后，题目在作答之后有了改动，或者旧版导出的进度中只有结果、没有答案。
+    没有写入 `import.csv` 的学员，导入后成绩不变。命令会逐一列出这些学员，并说明原因：学员已获准免交、什么都没交、在导出文件中已有更高的成绩，或者分数存疑，例如部分作答未被读取。`--zero-missing` 会给没交的作业记 0 分，`--lower-grades` 会覆盖更高的成绩。
 canvas:
-  source: fef2bm
-  linted: s43ce3
+  source: 2bivss
+  linted: wwu61i
   text: |-
     ## Canvas
 
-    导入文件会按你的作业的标题或 ID，把成绩填入 Canvas 中对应的作业，所以导出之前要先创建它。也可以用 `--canvas-assignment` 指定别的作业。从导出文件看不出下面两项设置，所以导入前要检查：
-
-    - “Display Grade as”必须是 Points。如果是 Complete/Incomplete，任何高于 0 的分数都会变成满分。如果是 GPA Scale，成绩可能被调低；命令若在导出文件中认出这种等级的标签，会拒绝执行。
-    - 如果勾选了“This is a Group Assignment”，就不要加 `--zero-missing`。只有上传文件的成员算作交了作业，而 Canvas 会把任何一位成员的成绩记给整个小组。
+    导入文件会按你的作业的标题或 ID，把成绩填入 Canvas 中对应的作业，所以导出之前要先创建它。也可以用 `--canvas-assignment` 指定别的作业。从导出文件看不出下面两项设置，所以导入前要检查：“Display Grade as”必须是 Points；为小组作业评分时，不能加 `--zero-missing`。命令会说明原因。
 moodle:
   source: au1900
   linted: 7aralv

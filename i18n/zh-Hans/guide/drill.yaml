@@ -22,8 +22,8 @@ meta.description:
     | `node-loss` | 一个节点断电 | 始终有副本提供服务，其余副本也能恢复 |
     | `slow-start` | 启动耗时变为三倍 | 不陷入重启循环 |
 contradictions:
-  source: sz5ens
-  linted: e28o7z
+  source: 7gilnd
+  linted: gc4eth
   text: |-
     ## 相互矛盾的对象
 
@@ -34,11 +34,7 @@ contradictions:
     - Service 或探针指定了任何容器都没有的端口。对于端口号，只有当容器声明了其他端口、Service 不指向其中任何一个，而且探针、变量和参数都没有提到它时，才算失败。
     - HorizontalPodAutoscaler 按利用率扩缩容，但某个容器没有资源请求，LimitRange 也没有为它提供。
 
-    输入中缺少的对象，例如 Secret 或 Ingress 指向的 Service，会假设存在，并列在结论旁边。下列警告也列在那里，但不会导致失败：
-
-    - 某个引用与你提供的对象名称相近却不相同，例如 `billing-confg` 与 `billing-config`。
-    - Pod 声明了其他端口，请求或探针却发往它没有声明的端口。如果探针的端口不小于 10000，或者有变量或参数提到它，则不会警告。
-    - 在使用自动扩缩器的同时设置了 `replicas`，每次提交都会重置副本数。
+    输入中缺少的对象，例如 Secret 或 Ingress 指向的 Service，会假设存在，并列在结论旁边。那里还会列出几种不会导致失败的警告：引用的名称与你提供的某个对象相近却不相同，用到了 Pod 没有声明的端口，以及在使用自动伸缩器的同时设置了 `replicas`。
 your-files:
   source: xrgi7q
   linted: h3f9k3
@@ -51,12 +47,12 @@ your-files:
 
     [对你自己的文件的上限](playground.md#your-own-files)只针对用得到的文件：清单、kustomization 读取的文件，以及 chart 中没有被 `.helmignore` 排除的文件。其他文件无论多大都会跳过。一个目录总共可以有 200,000 个条目，单个对象最大 1 MiB。
 assumptions:
-  source: rvvs17
-  linted: ycgqkx
+  source: 9lngvs
+  linted: exx8dm
   text: |-
     ## 假设
 
-    演练不运行你的代码，所以通过演练不能证明应用没有问题。它只说明：如果应用的行为与报告所述一致，这些清单就能保护它。默认假设应用 10 秒后开始监听，每个请求耗时 100 毫秒，收到 SIGTERM 后会处理完已有的请求。这些假设可以用 `--start-seconds`、`--request-millis` 和 `--on-sigterm` 修改。
+    演练不运行你的代码。通过演练只能说明：如果应用的行为与报告所述一致，这些清单就能保护它。默认假设应用 10 秒后开始监听，每个请求耗时 100 毫秒，收到 SIGTERM 后会处理完已有的请求。`workbook drill --help` 列出了修改这些假设的参数。
 
     这些假设适用于接收请求的容器，其他容器会立即启动。`--images FILE` 可以为[各个镜像](own-images.md)单独设置：
 
@@ -66,7 +62,7 @@ assumptions:
 
     preStop 钩子只有在停止应用之前必定会执行 sleep 时才算数。如果你的应用或它的钩子用其他方式继续服务一段时间，请在工作负载或其 Pod 模板上用注解 `workbook.example/shutdown-delay-seconds: "10"` 声明。
 
-    同一个 Service 后面最多还有三个其他工作负载与被演练的工作负载一起运行，每个最多三个副本。演练假设它们启动和停止时都不丢失请求。
+    同一个 Service 后面最多还有三个其他工作负载与被演练的工作负载一起运行，每个最多三个副本。
 
     集群的设定意在暴露弱点：
 
@@ -76,12 +72,12 @@ assumptions:
     - 工作负载如果需要在两个节点上同时使用一个 ReadWriteOnce 卷，就无法通过。输入中没有的 PVC，在只有一个副本时视为 ReadWriteOnce，有多个副本时视为可共享。
     - 断电的是副本最多的节点。在 Kubernetes 发现之前，发往该节点的请求都会失败，任何清单都无法避免。对于 StatefulSet 或 DaemonSet，节点会在两分钟后恢复。
 autoscalers:
-  source: 4aytyv
-  linted: 3bc8zm
+  source: 3f5ohr
+  linted: tmqdd3
   text: |-
     ### 自动伸缩
 
-    工作负载按自动伸缩的最小副本数运行，因为这时它最脆弱。如果在 `--images` 或 Pod 模板的[注解](own-images.md#describe-an-image)里写明 `requestCpuMillis`，报告还会算出，最小和最大副本数分别在多大负载下达到 CPU 目标值。演练不读取该注解的其他字段。想看实际的伸缩过程，可以用练习场。
+    工作负载按自动伸缩的最小副本数运行，因为这时它最脆弱。如果在 `--images` 或 Pod 模板的[注解](own-images.md#describe-an-image)里写明 `requestCpuMillis`，报告还会算出，最小和最大副本数分别在多大负载下达到 CPU 目标值。演练不读取该注解的其他字段。
 kept-connections:
   source: kfcjtu
   linted: b8146j
@@ -92,8 +88,8 @@ kept-connections:
 
     [等待多久都保护不了这些连接](/termination/#kept-connections)，所以除非程序自己关闭连接，否则 `rollout` 和 `drain` 都会失败。如果程序会像收到 SIGQUIT 的 nginx 那样在响应中带上 `Connection: close`，请传入 `--on-sigterm close`。像 Node.js 的 `server.close()` 那样只停止监听是不够的。
 patches:
-  source: d5s30o
-  linted: 4gir45
+  source: 5gpix3
+  linted: zaxffs
   text: |-
     ## 补丁
 
@@ -101,7 +97,7 @@ patches:
 
     [[1]]
 
-    补丁中，每个有修改的对象对应一份策略性合并补丁，新增的 PodDisruptionBudget 则完整给出。补丁的注释列出各项修改及其假设。测试同样基于这些假设，所以请逐一核实。
+    补丁中，每个有修改的对象对应一份策略性合并补丁，新增的 PodDisruptionBudget 则完整给出。请核实补丁注释中的假设，因为测试同样以它们为前提。
 
     演练从不修改你的文件。如果 `--patch` 和 `--save-patch` 指定同一个文件，新的修改会追加到其中。否则，`--save-patch` 只会替换之前保存且你没有编辑过的补丁。
 when-a-patch-is-withheld:
@@ -121,14 +117,14 @@ when-a-patch-is-withheld:
 
     新增的暂停使用 `sleep` 动作，它需要 Kubernetes 1.30，但不需要 shell。
 apply-a-patch-to-your-source:
-  source: tb5id9
-  linted: bajpor
+  source: am9vd6
+  linted: oriz80
   text: |-
     ### 把补丁应用到源文件
 
     [[1]]
 
-    `--export-patch` 会用补丁的每种形式重新渲染你的源文件，并写出恰好能得到已验证对象的那一种。它会输出剩余的步骤，并保存到 README 中。它会替换之前的导出，除非你编辑过其中的文件。
+    `--export-patch` 会用补丁的每种形式重新渲染你的源文件，并写出恰好能得到已验证对象的那一种。它会替换之前的导出，除非你编辑过其中的文件。
 
     请传入 `--release`，因为 chart 生成的名称和标签通常包含 Release 名称。无法通过 chart 的值实现的修改会放进后置渲染器；它要修改的对象不存在时会报错。演练不运行后置渲染器，所以此后请用同样的选项运行 `helm template`，再通过管道传给 `workbook drill -`。
 what-is-left-out:
@@ -141,8 +137,8 @@ what-is-left-out:
 
     每个工作负载最多运行 12 个副本，`maxUnavailable` 等绝对数量会按比例缩小。环境变量、命令和卷不会进入模拟集群，所以报告和回放中都不含 Secret 的值。
 in-ci:
-  source: imlyuc
-  linted: lypev5
+  source: q0qhxm
+  linted: 5dou41
   text: |-
     ## 在 CI 中使用
 
@@ -150,7 +146,7 @@ in-ci:
 
     [[1]]
 
-    只要有工作负载没通过某种事件，对象相互矛盾，或有内容无法测试，任务就会失败，除非你已接受该结果。其他参数和报告格式见 `workbook drill --help`。
+    只要有工作负载没通过某种事件，对象相互矛盾，或有内容无法测试，任务就会失败，除非你已接受该结果。
 accept-a-known-failure:
   source: 3i7iih
   linted: bxnn2o

@@ -43,15 +43,14 @@ kubectl:
     | `unable to listen on any of the requested ports` | 端口转发的本地端口已被占用，或需要 root 权限。 | 换一个端口，例如 `8081:80`。[入门](../book/first-steps.mdx#open-its-web-page) |
     | `lost connection to pod`；`error creating error stream for port`；端口转发过一会儿就断开 | 隧道只通向一个 Pod，Pod 消失或连接中断后就会结束。 | 重新运行。长期访问应通过 Service 暴露。[Service](../book/services.mdx#reach-a-service-from-outside) |
 rejected-objects:
-  source: rtnw5l
-  linted: ac8swi
+  source: vkx8qa
+  linted: 3qx9d6
   text: |-
     ## 对象被拒绝
 
     | 消息或现象 | 常见原因 | 下一步 |
     | --- | --- | --- |
     | `spec.clusterIP: Invalid value: "": field is immutable`；`may not change once set` | 这次更新会修改或清空 Service 的地址。 | 从清单中去掉 `clusterIP`，再用 `kubectl apply` 提交。重建 Service 可能会改变它的地址。[Service](../book/services.mdx#create-a-service) |
-    | `spec.selector: Invalid value: … field is immutable` | 工作负载的选择器不能修改，而新版 chart 或公共标签经常会改到它。 | 恢复原来的选择器，或换个名称新建工作负载。删除旧的工作负载会停止它的 Pod。[Deployment](../book/deployments.mdx#labels-and-selectors) |
     | `metadata.resourceVersion: Invalid value: … must be specified for an update`；`resourceVersion should not be set on objects to be created` | 更新请求缺少当前版本，或者导出的清单带着旧版本。 | 替换前先读取对象。清单和 last-applied 注解中不要保留 `resourceVersion` 和 `uid`。[etcd 与 Raft](../book/etcd.mdx#concurrent-writes-and-resourceversion) |
     | `cannot change roleRef` | 绑定引用的角色不能修改。 | 重建绑定，或使用 `kubectl auth reconcile`。[访问控制](../book/access.mdx#grant-permissions-with-rbac) |
     | `spec is immutable after creation except resources.requests`；`field can not be less than`；`updates to parameters are forbidden` | PVC 可以扩容，但不能缩小或更换存储类。StorageClass 的参数也不能修改。 | 换个名称新建 PVC 或存储类。删除旧 PVC 可能连磁盘一起删掉，务必先复制并核对数据。[存储](../book/storage.mdx#growing-a-volume) |
@@ -239,8 +238,8 @@ the-pod-network-and-dns:
     | `reply from unexpected source` | 回包经过网桥时没有转换回 Service 的地址。 | 在节点上加载 `br_netfilter`。[conntrack](../book/packet.mdx#conntrack) |
     | 使用 `hostNetwork` 的 Pod 无法解析 Service 名称 | 它使用的是节点的 DNS 配置。 | 设置 `dnsPolicy: ClusterFirstWithHostNet`。[服务发现](../book/service-discovery.mdx#what-a-pod-asks-for) |
 ingress-gateways-and-load-balancers:
-  source: 2jan55
-  linted: s5idue
+  source: ll9slh
+  linted: 3731t6
   text: |-
     ## Ingress、Gateway 与负载均衡器
 
@@ -259,7 +258,6 @@ ingress-gateways-and-load-balancers:
     | MetalLB 分配的外部 IP 没有响应 | MetalLB 通告地址需要 L2Advertisement 或 BGPAdvertisement、就绪的 Pod，以及未被排除的节点。它不响应 ping。 | 查看 Service 的事件，并检查节点标签 `node.kubernetes.io/exclude-from-external-load-balancers`。[进出集群](../book/in-and-out.mdx#layer-2-mode) |
     | `RefNotPermitted`；`BackendNotFound`；`InvalidCertificateRef` | Service 或 Secret 不存在，或位于其他命名空间却没有 ReferenceGrant。 | 查看路由或监听器的状态条件 `ResolvedRefs`。[七层入站流量](../book/ingress-l7.mdx#gateway-api) |
     | 会话保持不生效 | 代理绕过了 Service 的 `sessionAffinity`，或隐藏了客户端地址。 | 改用代理基于 Cookie 的会话保持。[负载均衡](../book/load-balancing.mdx#choose-the-pods-directly) |
-    | Service 总把请求发给同一个 Pod | Service 按连接分配，而客户端一直复用同一个连接。`kubectl port-forward` 也只连一个 Pod。 | 在集群内用新连接测试。[负载均衡](../book/load-balancing.mdx#one-pod-gets-everything) |
     | `Waiting for HTTP-01 challenge propagation`；`Issuing certificate as Secret does not exist`；cert-manager 的 Certificate 未就绪 | 这两条消息刚开始出现是正常的。如果一直不变，说明签发者未就绪，或者验证域名所有权的 URL 无法访问。 | 查看 `kubectl describe certificaterequests,challenges -A`，并检查 DNS 和 80 端口。[七层入站流量](../book/ingress-l7.mdx#https) |
     | `SyncLoadBalancerFailed`；`failed to ensure load balancer`；`Failed build model`；`couldn't auto-discover subnets` | 云平台拒绝了请求，通常与权限、配额或子网标签有关。 | 查看事件末尾。在 AWS 上，公有子网检查标签 `kubernetes.io/role/elb`，私有子网检查 `kubernetes.io/role/internal-elb`。[进出集群](../book/in-and-out.mdx#who-creates-the-load-balancer) |
 scheduling-and-metrics:

@@ -19,27 +19,27 @@ deliver-a-first-commit:
 
     此后，Flux 会在一分钟内应用推送的每个提交，并撤销你用 kubectl 所做的修改。
 git:
-  source: n9i96r
-  linted: z2rsxl
+  source: xj96w7
+  linted: o50dbh
   text: |-
     ## Git
 
     服务器 `git.workbook.example` 无需登录。第一次推送会创建仓库，所推送的分支成为默认分支。笔记本电脑上的目录也可以作为远程仓库。
 
-    ID 和输出都与 Git 2.39 的录制结果做过比对。输出与 Git 写入管道时相同，因此 `git log` 只有加上 `--decorate` 才显示分支名。不会打开编辑器，请用 `-m` 传入提交说明。
+    输出与 Git 2.39 写入管道时相同，因此 `git log` 只有加上 `--decorate` 才显示分支名。不会打开编辑器，请用 `-m` 传入提交说明。
 
-    这里没有合并提交，因此如果分支已经分叉，请运行 `git pull --rebase`。变基或撤销提交遇到冲突时会拒绝执行，不做任何改动。
+    这里没有合并提交、交互式变基、stash、reflog、钩子和拉取请求。如果分支已经分叉，请运行 `git pull --rebase`。变基或撤销提交遇到冲突时会拒绝执行，不做任何改动。
 
     `.git` 是一个目录，可以复制、移动和删除，但真正的 Git 读不了它，下载的作答中也不包含它。
 flux:
-  source: v4w3br
-  linted: yjzcbq
+  source: qbsx2c
+  linted: k9nw9f
   text: |-
     ## Flux
 
     Flux 2.8 有两种资源已被模拟。GitRepository 跟踪一个分支、标签或提交。Kustomization 构建其中的一个目录，用 Server-Side Apply 应用构建结果，清理已从中移除的对象，还可以等待对象健康或等待其他 Kustomization。
 
-    除 `flux check` 外，`flux` 的输出都与真实命令的录制结果做过比对。**控制器没有经过录制。**它们依据规范和源代码实现，因此时序和事件的顺序可能与真实集群不同。
+    控制器依据规范和源代码实现，没有实测记录可供比对，因此时序和事件的顺序可能与真实集群不同。
 
     真实的 `flux` 可以配合 [`workbook serve`](real-clients.md) 使用，包括 `flux install`。你自己的 Git 无法访问模拟的服务器，因此请在 `--set-up FILE` 的脚本中创建仓库。
 in-your-own-lab:

@@ -1,10 +1,10 @@
 (top):
-  source: u3zy6u
-  linted: ts1yia
+  source: s5kp0b
+  linted: we4jxl
   text: |-
     # 部署网站
 
-    本书是静态网站。模拟在学员的浏览器中运行，进度也保存在那里，所以托管方不需要数据库和服务端代码。
+    本书是静态网站。模拟在学员的浏览器中运行，进度也保存在那里。
 on-one-computer:
   source: 1sqihr
   linted: 2krif2
@@ -17,8 +17,8 @@ on-one-computer:
 
     命令停止后，借助 Service Worker，访问过的页面仍然可以打开。它只处理本站的文件；一旦该端口改由其他应用响应，它就会自行注销并清除缓存。
 on-a-web-server:
-  source: f4wzxp
-  linted: gzq2x8
+  source: w436hi
+  linted: cigl6z
   text: |-
     ## 部署到 Web 服务器
 
@@ -33,7 +33,7 @@ on-a-web-server:
     | `BASE_URL` | 网站所在的路径，首尾都要带斜杠 | `/` |
     | `SITE_REPOSITORY` | 你在 GitHub 上的仓库，例如 `https://github.com/OWNER/NAME`。“报告错误”会打开它的 issue 表单；未设置时则复制相关信息。 | 无 |
 
-    基础 URL 会写入页面，所以构建产物只能部署在构建时指定的路径下。GitHub Pages 或 GitLab Pages 上的项目网站通常要用 `/REPOSITORY/`。软件包自带的网站是按 `/` 构建的。
+    基础 URL 会写入页面，所以构建产物只能部署在构建时指定的路径下。`npm run test:hosting` 会在 Chromium 中测试这个路径。GitHub Pages 或 GitLab Pages 上的项目网站通常要用 `/REPOSITORY/`。
 
     默认情况下，中文版位于 `zh-Hans/` 目录。它与英文版共用 `assets/` 和学员的进度，所以要复制整个 `build/`。
 
@@ -56,12 +56,12 @@ link-previews:
 
     [[1]]
 deploy-a-new-version:
-  source: ps49xf
-  linted: brrl0y
+  source: uuq9qk
+  linted: epmbhl
   text: |-
     ### 部署新版本
 
-    直接替换整个网站即可，不必保留旧文件。不过，如果托管方能把旧的 `assets/` 保留几天，已打开的页面就不用刷新。
+    直接替换整个网站即可。如果托管方能把旧的 `assets/` 保留几天，已打开的页面就不用刷新。
 compression:
   source: 9lmxvg
   linted: 6vwo86
@@ -85,12 +85,3 @@ on-github-pages:
     ## 在 GitHub Pages 上
 
     在你 fork 的仓库中启用 Actions，并在 Pages 的设置中把发布来源选为 GitHub Actions，然后手动运行一次工作流“Publish the site”。它会从这些设置中读取网站的地址，此后每次推送到 `main` 都会再次运行。这个工作流尚未在 GitHub 上实际运行过。
-test-a-base-url:
-  source: 4zmq1r
-  linted: ezyo9f
-  text: |-
-    ## 测试基础 URL
-
-    下面的命令按指定路径构建网站，在该路径下提供服务，再用 Chromium 实际操作一遍。只要有请求超出该路径或找不到文件，命令就会失败。
-
-    [[1]]

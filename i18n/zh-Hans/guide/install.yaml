@@ -30,12 +30,12 @@ from-a-tarball:
 
     [[1]]
 from-a-git-url:
-  source: vs2031
-  linted: ceawse
+  source: l4ahcy
+  linted: iv3euf
   text: |-
     ## 从 Git URL 安装
 
-    npm 会克隆仓库，把构建工具下载到临时目录，然后构建软件包，整个过程需要几分钟。不加 `--allow-git=all` 时，npm 12 会拒绝 Git URL。把 `URL` 换成仓库地址，把 `COMMIT` 换成某次提交或某个分支：
+    npm 会构建软件包，这需要几分钟。不加 `--allow-git=all` 时，npm 12 会拒绝 Git URL。把 `URL` 换成仓库地址，把 `COMMIT` 换成某次提交或某个分支：
 
     [[1]]
 

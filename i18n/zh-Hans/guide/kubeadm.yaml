@@ -37,13 +37,14 @@ change-its-configuration:
 
     `ClusterConfiguration` 可以设置 `extraArgs`、`extraVolumes`、`apiServer.certSANs` 和 `etcd.local.dataDir`。用 `kubeadm init` 的 `upload-config`、`control-plane` 和 `etcd` 阶段让它生效，kubelet 的配置则用 `kubeadm upgrade node phase kubelet-config`。`extraEnvs` 和 `--patches` 没有模拟。
 differences-from-real-machines:
-  source: jrxxon
-  linted: gj97v1
+  source: 4i7av3
+  linted: tm43cg
   text: |-
     ## 与真实机器的区别
 
     - 节点上的程序无法从终端读取回答，所以 kubeadm 和 apt 提问时会自动回答 `y`。要拒绝，就通过管道传入 `n`。
     - Pod CIDR 必须是 `10.244.0.0/16`，能安装的 Pod 网络只有 Flannel。
+    - 在控制平面节点上，root 如果没有自己的 kubeconfig，就使用 `/etc/kubernetes/admin.conf`。
     - 所有集群的证书颁发机构都相同，所以 `kubeadm init` 一完成，笔记本电脑上的 kubeconfig 就能使用。
     - 新增的控制平面节点会增加一个有投票权的 etcd 成员，但客户端只会访问第一个 API 服务器。
     - 对于 CoreDNS 和 kube-proxy，`kubeadm upgrade` 只替换镜像；它也不会备份 etcd。

@@ -109,8 +109,8 @@ require-a-look:
 
     程序的输出随选项而变，所以对程序应优先用 `while`，而不是 `matches`。一个 ID 下可以列出多种备选方式。在 `checks.ts` 中使用 `labs/checks/reads.ts`。
 limit-the-answer:
-  source: 4108m2
-  linted: nkdjf2
+  source: xpt6s8
+  linted: is9upk
   text: |-
     ## 限制答案的范围
 
@@ -119,79 +119,77 @@ limit-the-answer:
     [[1]]
 
     - `File` 涵盖节点上的静态 Pod 清单、kubeconfig、证书、kubelet 配置和开机设置。`Unit` 允许 kubelet 保持停止状态。
-    - `mustKeep` 列出必须与初始文件取值一致的字段。初始文件中没有的字段，也不能添加。
-    - `mustSurvive` 列出不能删除的对象，删除后重建也不行。答案执行完后 20 秒内被控制器删除的对象也算在内，实验注入的故障不计。
+    - `mustKeep` 中的字段如果在初始文件中不存在，就不能添加。
+    - `mustSurvive` 禁止删除对象，删除后重建也不行。答案执行完后 20 秒内被控制器删除的对象也算在内，实验注入的故障不计。
     - 如果答案授予了 `hostPath`、`privileged` 或 `cluster-admin` 等特权，而这项特权既没有出现在 `start/` 的文件中，也没有列在 `mayUse` 中，同样不能通过。
 
     这样的答案会丢掉带 `scope: true` 的检查项的分数；有这个检查项时，新增标签也算改动。如果没有这个检查项，其他方面都正确的答案会在最后一个防护检查项上丢分；没有防护检查项，就在最后一个检查项上丢分。以这种方式丢掉 `critical` 检查项时，只有删除对象或授予特权才会连带丢掉其他分数。
 replies:
-  source: on5b2j
-  linted: vqztsw
+  source: 3anqve
+  linted: 5j8sfm
   text: |-
     ## 对操作的回应
 
-    要回应某个特定的错误，请用一个[排在前面、带有自己的 `message` 的条件](write-a-lab.md#write-the-checks)来检测它。也可以在 `diagnoses` 中添加条件：第一个成立的条件会把它的 `message` 交给未通过的 `checks`。写了 `replaces`，就只替换其中列出的消息。它的 `observed` 会成为 `{found}`。检查项自己的消息只应陈述它的条件确实看到的事。
+    要回应某个特定的错误，请用一个[排在前面、带有自己的 `message` 的条件](write-a-lab.md#write-the-checks)来检测它。也可以在 `diagnoses` 中添加条件：第一个成立的条件会把它的 `message` 交给未通过的 `checks`。它的 `observed` 会成为 `{found}`。检查项自己的消息只应陈述它的条件确实看到的事。
 
     `replies` 针对的是损害和部分进展：每次操作之后，页面会比较前后两次评分，据此报告这两类情况。
 
     [[1]]
 
-    - `harms` 列出表示造成了损害的消息。如果某种损害没有任何条件会报告，就在 `diagnoses` 中添加一个带有这类消息的条目。
+    - 如果某种损害没有任何条件会报告，就在 `diagnoses` 中添加一个条目，并把它的消息列入 `harms`。
     - 在 `mayBreak` 中，`File` 只能移动。列出的控制平面清单被移走期间，任何检查项都可以失败。
-    - `expectedErrors` 列出任务本来就会引出的错误的片段。输入的命令如果报了别的错误，未通过的报告就会给出警告，除非它是被 `timeout` 结束的，或者就是关卡的 `begin.prompt`。
-    - `milestones` 是不计分的条件，即里程碑，在对应的 `check` 未通过时评估。
-
-    里程碑的语句写在 `text/en.yaml` 中。如果 `open` 会泄露原因，就不要写它；如果正确的修复也可能让里程碑不再成立，就不要写 `lost`。
+    - 输入的命令如果报了 `expectedErrors` 之外的错误，未通过的报告就会给出警告，除非它是被 `timeout` 结束的，或者就是关卡的 `begin.prompt`。
+    - `milestones`（里程碑）在对应的 `check` 未通过时评估。编写它们的文本时，如果 `open` 会泄露原因，就不要写它；如果正确的修复也可能让里程碑不再成立，就不要写 `lost`。
 
     在本书的实验中，给一个错误[用例](#cases)标上 `move: half-repair`，再给另一个标上 `move: harmful`。
 levels:
-  source: q5gvnj
-  linted: 6xvyfj
+  source: ndtxc5
+  linted: b98apq
   text: |-
     ## 关卡
 
-    `level` 把实验放入[闯关系列](write-a-lab.md#write-a-series)。`controls` 让拖动可以修改字段中的最后一个数字，`clicks` 让点击可以输入命令或设置字段。带有 `finale: true` 的关卡不能有 `controls`、`clicks` 和 `begin.field`。
+    `level` 把实验放入[闯关系列](write-a-lab.md#write-a-series)。带有 `finale: true` 的关卡不能有 `controls`、`clicks` 和 `begin.field`。
 
-    `begin` 标出学员从哪里入手。其中的 `prompt` 可以单独使用，也可以与 `field` 或 `line` 同用。字段都针对第一个可编辑文件。终端只会列出 `clicks` 中不含 `<<name>>` 的命令，所以其他命令要写进 `example`。在最后一关中，如果 `example` 的段落数等于步骤数，每个步骤只显示自己的那一段。
+    `begin` 标出学员从哪里入手。其中的 `prompt` 可以单独使用，也可以与 `field` 或 `line` 同用。终端只会列出 `clicks` 中不含 `<<name>>` 的命令，所以其他命令要写进 `example`。在最后一关中，如果 `example` 的段落数等于步骤数，每个步骤只显示自己的那一段。
 
-    `example` 中每个没有缩进的行连同其下级内容都是一个按钮，点击即可插入到提示符处或文件中；在文件中，它会填入第一个带缩进的空行。注释如果需要翻译，就写成 `# <<name>>`，再把文字放到 `text/en.yaml` 的 `level.comments` 下。在以命令作答的关卡中，终端占据较大的空间，除非该关卡有 `clicks` 而没有 `begin.prompt`。
+    `example` 中每个没有缩进的行连同其下级内容都是一个按钮，点击即可插入到提示符处或文件中；在文件中，它会填入第一个带缩进的空行。在以命令作答的关卡中，终端占据较大的空间，除非该关卡有 `clicks` 而没有 `begin.prompt`。
 
     在 `text/en.yaml` 中，过关时会显示 `level.learned` 和 `simplified` 的第一条。标题是 `learned` 开头加粗的术语，例如 `**Quorum.** …`，没有的话就用 `terms` 的第一项。检查项的标题会显示为目标。终端也会显示任务和提示，所以拖动和点击只能写在 `level.cue` 中。
 
     如果 `level.learned` 有好几句，最后一句应该引出下一关，它只显示在通往下一关的按钮上。你自己的系列以一道通用的问题收尾，答案就是这些文字，它不会加入复习。本书中的系列则以该主题的[面试题](/questions/?subjects)收尾。
 traffic-and-faults:
-  source: um2t0i
-  linted: 5deu5i
+  source: zbn964
+  linted: ewvauq
   text: |-
     ## 流量与故障
 
-    `traffic` 中的客户端在测试运行期间发送 HTTP 请求，而测试运行在作答之后才开始。要统计学员输入命令期间丢失的请求，请改把客户端写在 [`cluster`](#the-cluster) 的 `flows` 下。条件和图示引用它的方式不变。设置 `waitsForBackends` 后，它会等到使用该 `clusterIP` 的 Service 有了第一个 Pod 才发送请求：
+    `traffic` 中的客户端只在测试运行期间发送 HTTP 请求。要统计学员输入命令期间丢失的请求，请改把客户端写在 [`cluster`](#the-cluster) 的 `flows` 下。条件和图示引用它的方式不变。设置 `waitsForBackends` 后，它会等到使用该 `clusterIP` 的 Service 有了第一个 Pod 才发送请求：
 
     [[1]]
 
     `faults` 中的每个条目有一个时间和一个动作，例如 `crashNode`、`cut`、`delay`，或不耗时的 [`steps`](#steps)。对于 `container`，`change` 可以是 `hang`、`break`、`close`、`heal`、`oom`、`slow MILLIS` 或 `crash CODE`。
 
-    设置 `jitterSeconds` 后，故障在每轮测试中的发生时间都不同。答案必须通过每一轮，因此无法靠时机凑巧过关。检查项未通过时，会把导致失败的最简时序显示为一段过程描述，其中的句子写在文本文件的 `story` 下。
+    设置 `jitterSeconds` 后，故障在每轮测试中的发生时间都不同。答案必须通过每一轮，因此无法靠时机凑巧过关。
 the-cluster:
-  source: 958yh0
-  linted: pbi4l1
+  source: 92hzeh
+  linted: 8r9df7
   text: |-
     ## 集群
 
     [[1]]
 
-    `kubeadm: v1.35.6` 提供旧版本的集群，`kubeadm: bare` 提供[尚未组成集群的机器](kubeadm.md)。答案如果要运行 `kubeadm init`，就需要 `mayUse: [hostNetwork, hostPath, privileged, cluster-admin]`，Flannel 还需要 `NET_ADMIN`。
+    使用 [`kubeadm: bare`](kubeadm.md) 时，答案如果要运行 `kubeadm init`，就需要 `mayUse: [hostNetwork, hostPath, privileged, cluster-admin]`，Flannel 还需要 `NET_ADMIN`。
 
     `etcd: { members: 3, machines: true }` 提供 `etcd-1` 到 `etcd-3` 这几台机器，支持 `ssh`、`systemctl` 和 `iptables`。`lagMillis` 会延迟它们之间的消息，让 `raft` 图能画出这些消息。
 
-    本书的实验可以用 `reducedCluster: true` 加快评分。这种精简集群不写入心跳和事件，只运行该字段选定的控制器。如果答案用到了解法之外的命令或资源类型，仍会在完整集群中评分。
+    本书的实验可以用 `reducedCluster` 加快评分。这种精简集群不写入心跳和事件，只运行该字段选定的控制器。如果答案用到了解法之外的命令或资源类型，仍会在完整集群中评分。
 predictions:
-  source: a86mfv
-  linted: l2omt8
+  source: dw57rd
+  linted: y3ilis
   text: |-
     ## 预测
 
-    `predictions` 中的每一项都有 `id` 和 `kind`，由带 `prediction: ID` 的检查项评分。
+    [预测](write-a-lab.md#ask-for-a-prediction)有以下几种类型：
 
     | `kind` | `answers.yaml` 中的答案 |
     | --- | --- |
@@ -273,12 +271,12 @@ cases:
 
     对于本书的实验，`verify --mutants` 会逐一改动每道预测题、每个单元格和每对顺序，解法比初始文件多出的每个字段，标签、端口、镜像、选择器，以及每条命令。如果这样生成的答案其实是对的，就在 `survivors` 下说明原因。
 evidence:
-  source: mqd807
-  linted: 0efwr0
+  source: 6mj7fa
+  linted: 7f9s8c
   text: |-
     ### 证据
 
-    演示只能说明答案与模拟器一致，所以本书的每个预测和每道测验题的标准答案，都要另外注明一项佐证。它可以是 `source`（例如 `https://` 地址或 `man 7 ip`）、`arithmetic`，或 `test/parity/data` 中的 `recording`。位于 `keys` 中的文件必须覆盖该预测的每个单元格，其他文件则要在 `shows` 中给出引文。如果没有依据，就用 `nothing` 说明原因。
+    演示只能说明答案与模拟器一致，所以本书的每个预测和每道测验题的标准答案，都要另外注明一项佐证。佐证的种类见 Schema。`test/parity/data/keys` 中的 `recording` 必须覆盖该预测的每个单元格。
 limits:
   source: mq9bev
   linted: kad6xu
@@ -296,12 +294,12 @@ limits:
 
     自定义实验不能包含符号链接，否则链接指向的文件会一并发给学员。
 code:
-  source: eeemi4
-  linted: 4tjxdr
+  source: hakeur
+  linted: hvsgch
   text: |-
-    ## 退出码
+    ## 代码
 
-    数据表达不了的逻辑，本书的实验可以写在 `checks.ts` 中。动手之前，先看看是否有两个实验需要同样的检查；如果有，就值得在 `labs/format` 中把它做成具名条件。下面三个文件为这样一个实验评分：把一个 Pod 换成删除 Pod 后仍能恢复的工作负载。
+    数据表达不了的逻辑，本书的实验可以写在 `checks.ts` 中。如果两个实验需要同一个检查项，就应该把它放进 `labs/format`。下面三个文件为这样一个实验评分：把一个 Pod 换成删除 Pod 后仍能恢复的工作负载。
 
     [[1]]
 
@@ -313,25 +311,25 @@ code:
 
     `labs/checks/temporal.ts` 中的函数决定何时调用规则。`always` 在每次发生故障时、每隔 20 秒以及结束时调用；如果有检查项带 `when`，则每秒调用。规则收到的参数是 `labs/model/lab.ts` 中的 `Evidence`。
 
-    `labs/checks` 中还有共用的规则，例如检查数据包和策略的规则，`goals.ts` 中则有读取集群状态的函数。准备阶段查看过节点的网络之后，才会跟踪数据包，执行一次 `ping` 就够了。
+    `labs/checks` 中还有共用的规则。准备阶段查看过节点的网络之后，才会跟踪数据包，执行一次 `ping` 就够了。
 
     回放未通过的检查项时，会显示它通过 `fork.ts` 执行的步骤。如果检查项从同一个 world 分出多个不同的分支、从 `before` 创建分支，或者使用 `unrecorded.ts`，就没有回放。检查项不得用引擎自身的函数推进 world。
 
-    `faults`、`runs` 等其他字段见 `labs/model/lab-code.ts`。各时序之间的差异必须全部来自 `lab.yaml` 中的 `parameters`，因为评分器靠缩减这些参数来找出最简单的失败时序。
+    `code` 的其他字段（如 `faults` 和 `runs`）见 `labs/model/lab-code.ts`。各时序之间的差异必须全部来自 `lab.yaml` 中的 `parameters`，因为评分器靠缩减这些参数来找出最简单的失败时序。
 grading-on-a-real-cluster:
-  source: nczybd
-  linted: juk4lw
+  source: 6ob6pl
+  linted: k5mexa
   text: |-
     ### 在真实集群上评分
 
-    `workbook grade DIR --kubeconfig FILE` 会运行本书实验中只需要 API 对象的检查项。带 `object` 的条件自带这样的规则，其他规则可以用 `onApi` 添加。规则只能拒绝那些在每轮测试中都会失败的答案。任何规则都发现不了的错误用例，要标上 `needsRun: true`。
+    [在真实集群上](real-clients.md#grade-on-a-real-cluster)，只有读取 API 对象的规则才能用于评分。带 `object` 的条件就是这样的规则，其他规则可以用 `onApi` 添加。规则只能拒绝那些在每轮测试中都会失败的答案。任何规则都发现不了的错误用例，要标上 `needsRun: true`。
 programs-as-answers:
-  source: r48x89
-  linted: 7w60jw
+  source: e2b2lo
+  linted: 31288z
   text: |-
     ### 以程序作答
 
-    在实验的终端中执行 `node FILE.ts`，会用 `engine/foundations/javascript` 中的解释器运行学员的程序。解释器接受 TypeScript，但不支持类、正则表达式、时钟和随机数；它会限制执行步数、内存和调用深度，遇到 Node.js 有而它没有的功能，会报告“未模拟”及其位置。`setTimeout` 和 `setInterval` 可以使用，所有调用都是同步的：
+    在实验的终端中执行 `node FILE.ts`，会用[功能受限的解释器](not-simulated.md#nodes-and-the-laptop)运行学员的程序，执行步数、内存和调用深度都有上限。`setTimeout` 和 `setInterval` 可以使用，所有调用都是同步的：
 
     | 调用 | 作用 |
     | --- | --- |

@@ -25,8 +25,8 @@ in-the-browser:
 
     你的作答只保存在这个浏览器中，所以请定期[导出](progress.md)。如果网址是教师给你的，从首页就能进入你的作业，在那里[用一个文件交上](progress.md#hand-in)全部作答。
 in-a-terminal:
-  source: 8piaan
-  linted: jvxizs
+  source: mht957
+  linted: zyt4qg
   text: |-
     ## 在终端中
 
@@ -38,8 +38,6 @@ in-a-terminal:
 
     有些关卡会打开模拟的 shell，把你的命令记录为答案。`undo` 可以撤销一条命令。
 
-    如果答案需要的时间或内存超过 `workbook grade` 的限制，模拟就会终止。你可以修改答案，或按 `c` 重新检查。
-
     进度就保存在文件里：`workbook play` 会据此继续，`workbook ci my-answer` 则会添加评分器和工作流，为每次推送评分。下面的命令分别输出第一个未完成的任务、一条提示和你的进度：
 
     [[2]]
@@ -48,9 +46,7 @@ in-a-terminal:
 
     [[3]]
 
-    关卡之后是面试题和测验。等 `play` 告诉你已全部完成，你就得到了满分。
-
-    教师请从[用于教学](teach-a-class.md)读起，实验作者请从[你的第一个实验](first-lab.md)读起。
+    关卡之后是面试题和测验。
 saving-in-a-shell:
   source: kfpr9j
   linted: 7j4fdm

@@ -10,49 +10,46 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: stzlbg
-  linted: ivqkti
+  source: 5w75vd
+  linted: xeipn4
   text: |-
     ## 镜像
 
-    - **镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是[占位程序](own-images.md)，你可以描述它的行为。警告、事件和它的日志都会说明它不是真实的镜像。在实验中，拉取会失败，并提示 `not simulated`。
-    - **公共镜像仓库，以及 `docker` 和 `podman` 中的服务端程序与网络**。Docker Hub 上的任何 `owner/name`，以及任何可能存在于互联网的主机上的镜像，都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。编译器不会运行，所以构建时用空的替代文件充当编译产物。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
+    - **镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是[占位程序](own-images.md)，你可以描述它的行为。在实验中，拉取会失败，并提示 `not simulated`。
+    - **公共镜像仓库，以及 `docker` 和 `podman` 中的服务端程序与网络**。Docker Hub 上的任何 `owner/name`，以及任何可能存在于互联网的主机上的镜像，都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。`RUN` 和 `docker run` 只接受会自行结束的命令。编译器不会运行，所以构建时用空的替代文件充当编译产物。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
     - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务端程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。
-    - **nginx 和 httpd 以外的服务端程序的大多数日志行**。日志中会有一行说明缺少什么，例如每个请求对应的日志行。httpd 会记录启动、信号和请求，但不记录请求的错误。
+    - **nginx 和 httpd 以外的服务端程序的大多数日志行**。httpd 会记录启动、信号和请求，但不记录请求的错误。
     - **日志文件和 `crictl logs` 中的探针请求**。`kubectl logs` 会显示 kubelet 启动以来 nginx 和 httpd 最近的 1,000 次探针请求。其他服务进程以及故障演练中的服务进程不记录探针请求。重复的 `ProbeWarning` 只计一次。
-    - **用 `USR2` 升级 nginx 的可执行文件，以及在节点上查看它的 worker 进程**。nginx 会把它处理的每个信号写入日志，worker 进程退出后也会补上新的。节点的进程列表里只有 master 进程，`ss -p` 也只显示 master 进程。
+    - **用 `USR2` 升级 nginx 的可执行文件，以及在节点上查看它的 worker 进程**。节点的进程列表里只有 master 进程，`ss -p` 也只显示 master 进程。
     - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`、`createdb`、`dropdb`，以及简化的 `pg_dump` 和 `pg_restore`，它们的归档只能在这里使用。事务只支持 `--single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`MIGRATE`、`REPLICAOF`、`ROLE`、`INFO` 的一部分、`CONFIG GET`，以及针对密码、持久化和 `replica-read-only` 的 `CONFIG SET`。
     - **复制延迟、自动故障转移，以及 Redis 崩溃时的数据丢失**。Redis 从库每 10 秒以及执行每条命令之前复制一次主库的数据；只要没有关闭持久化，每次写入都会立即存入数据目录。MySQL 和 PostgreSQL 不做复制。
-    - **数据库数据目录中的大多数文件**。常见的文件名都在，但只有一个文件存有数据，而且不是真实的格式。其余文件由一个名为 `workbook: not simulated: …` 的文件代表。
-    - **MongoDB 和 `curlimages/curl` 的用户，以及 PostgreSQL 18 的数据目录**。MySQL、PostgreSQL 和开启了 `appendonly` 的 Redis 虽然看起来以 root 身份运行，遇到无权写入的目录仍会失败。`mongo` 是占位程序，以任何用户身份都能启动。`curlimages/curl` 以 root 身份运行。PostgreSQL 始终使用 `PGDATA`。
+    - **数据库数据目录中的大多数文件**。常见的文件名都在，但只有一个文件存有数据，而且不是真实的格式。
+    - **数据库和 `curlimages/curl` 的用户，以及 PostgreSQL 18 的数据目录**。MySQL、PostgreSQL 和开启了 `appendonly` 的 Redis 虽然看起来以 root 身份运行，遇到无权写入的目录仍会失败。`curlimages/curl` 以 root 身份运行。PostgreSQL 始终使用 `PGDATA`。
     - **WordPress 和留言板应用的页面**。WordPress 会检查能否登录数据库，但没有安装向导。`guestbook.php` 会使用 Redis。即使数据库宕机，两者的探测也都能通过。
     - **Perl、Python 和 Node.js 程序**。只有官方文档中计算圆周率的 Job 会输出结果。其他程序不会运行，日志中会有说明。
-    - **自行转入后台的服务端程序**。在脚本中，它会留在前台并输出一条提示；可以在这一行末尾加上 `&`。
 shells:
-  source: avolh5
-  linted: lpttqj
+  source: i7cv2s
+  linted: fhhiyi
   text: |-
     ## shell
 
     - **许多程序、参数和 shell 功能，例如 `adduser`、`socat`、`ip -j`、awk 的管道、`shopt`、`fg`、`trap ERR`、`umask 077`、`kill -STOP` 和时区**。命令会提示该功能未模拟，`NAME --help` 会列出已模拟的用法。较冷门的程序即使真实镜像里有，也可能报 `not found`。`cp -i` 只从管道读取回答。`~user` 保持原样，不会展开；`SHLVL` 没有设置；`env` 不会列出 `PWD`。
     - **用到这类命令的钩子、探针或容器的结果**。钩子视为执行成功，并有事件说明这一点。如果探针或容器失败，会有事件指出遇到的限制。即使脚本丢弃了提示消息，容器日志中也会有说明。
-    - **正则表达式中的反向引用和未定义的转义，例如 `sed` 中的 `\d`**。命令会提示该功能未模拟。`grep -P` 支持 `\d`、`\K` 和简单的环视断言。
-    - **`jq` 中数字的写法和数字键的顺序**。`1.0` 会输出为 `1`，`80` 这样的键会排在最前面。整数丢失精度时会有提示。
+    - **`jq` 中数字的写法和数字键的顺序**。`1.0` 会输出为 `1`，`80` 这样的键会排在最前面。
     - **`curl -w` 中 TCP 和 TLS 握手的耗时**。两者合计按 1 ms 计算。总耗时来自模拟时钟和服务器的延迟。在笔记本电脑上，DNS 查询的耗时为 0，而且 `time` 不计入低于 100 ms 的延迟。
-    - **历史展开，例如 `!!` 和 `!$`**。bash 会拒绝执行这一行。在单词中间或引号内，`!` 只是普通字符。`history` 和向上方向键可以正常使用。
     - **容器内或节点上会话的终端**。容器结束后，会话要到执行下一行命令时才会发现。`sudo -i`、`bash`、`nsenter` 和 `ip netns exec NAME bash` 只有单独占一行时才会打开 shell。在 `ps` 的输出中，所有进程都没有终端。
     - **向简单的行过滤器以外的程序流式输入**。shell 循环、`head`、`tee`、`cat`、`grep`、`cut`、`tr` 以及简单的 `sed` 和 `awk` 程序，每来一行就能收到一行。其他程序要等输入结束才启动。
     - **从不等待的循环全速运行**。在容器中，这种循环会一直运行并占用一个 CPU 核心，但很快就会降到每秒几次迭代，日志中会有说明。在笔记本电脑上，循环会被终止，并给出提示。
-    - **错误消息中的行号，以及脚本中位于语法错误之前的部分**。消息中的行号总是第一行。有语法错误的脚本完全不会执行。`$LINENO` 和 `$PPID` 会展开成一条提示。
+    - **错误消息中的行号，以及脚本中位于语法错误之前的部分**。消息中的行号总是第一行。有语法错误的脚本完全不会执行。
     - **容器内或节点上跨命令行的后台任务**。后台任务在两处都会继续运行。在节点上，用 `jobs`、`$!`、`wait` 和 `kill %1` 都能找到它们，它们的输出会随你的下一行命令一起显示。抓包随所在的那一行一起结束，这时该行最多可以运行一分钟。在容器中，如果 `jobs` 提示未模拟，或者在管道中什么也没列出，就改用 `ps`。
     - **容器内或节点上网络请求的精确时序**。管道和 `$(...)` 不会等待较慢的响应。请求卡住期间，所在脚本自上次等待以来做的所有操作也会暂缓生效。
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用，而且用 Ctrl-C 或 `kill %1` 结束脚本时，不会执行其中的 trap。`sh` 就是 bash。
     - **gzip 以外的压缩方式、归档中的权限模式和属主，以及 `cp -p` 的文件时间**。`tar` 能读取真实的归档文件（包括 gzip 压缩的），最大 64 MiB、10,000 个条目。`gzip` 不验证校验和。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: 2th54t
-  linted: 5njilr
+  source: 7tt5t3
+  linted: bf15ee
   text: |-
     ## Kubernetes 对象与 kubectl
 
@@ -62,24 +59,22 @@ kubernetes-objects-and-kubectl:
     - **Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式、超时和 `RequestRedirect` 以外的过滤器**。控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
     - **指标 API 以外的聚合 API**。没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行。如果你保存的练习场里也没有它的 Pod，重置练习场即可。
     - **Pod 默认令牌的有效期延长**。令牌在 3,607 秒后过期，与设置了 `--service-account-extend-token-expiration=false` 时相同。默认情况下，只要 Pod 还在，真实的 API 服务器最长在一年内都会接受它。
-    - **AppArmor，以及 seccomp 配置文件中的大多数系统调用**。`Localhost` 类型的 seccomp 配置文件决定容器能否启动，并且可以拒绝 `mkdir`、`rmdir`、`chmod`、`chown`、`unlink`、`rename`、`symlink`、`socket`、`connect`、`bind` 和 `listen`。和真实系统一样，GNU 工具使用的是 `fchmodat`、`unlinkat` 等变体。容器日志会列出不起作用的规则，例如针对调用参数的条件。`SCMP_ACT_LOG` 不会写入记录，`RuntimeDefault` 只拒绝 `unshare`。Pod 安全准入会检查 AppArmor 配置文件，但它们不会拦截任何操作。
+    - **AppArmor，以及 seccomp 配置文件中的大多数系统调用**。`Localhost` 类型的 seccomp 配置文件决定容器能否启动，并且可以拒绝 `mkdir`、`rmdir`、`chmod`、`chown`、`unlink`、`rename`、`symlink`、`socket`、`connect`、`bind` 和 `listen`。容器日志会列出不起作用的规则，例如针对调用参数的条件。`SCMP_ACT_LOG` 不会写入记录，`RuntimeDefault` 只拒绝 `unshare`。Pod 安全准入会检查 AppArmor 配置文件，但它们不会拦截任何操作。
     - **Pod 级 `resources` 所用的 Pod 自身的 cgroup**。Pod 级请求值对调度、驱逐和自动扩缩容有效，但不影响 CPU 份额。Pod 级限制值分别作用于每个没有限制值的容器，不约束它们的总和。
     - **`hostUsers: false` 的用户映射，以及 Falco、kube-bench、Trivy 和 cosign 等安全工具**。这样的 Pod 有自己的用户命名空间，Pod 安全准入也允许它以 root 运行，但它的用户 ID 不会映射成节点上的其他 ID。这些工具都没有安装。
-    - **kustomization 中的 Helm Chart、插件、`validators` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `crds` 和 `openapi` 则会给出警告。内置的 `transformers` 和 `generators` 可以运行。
-    - **Helm 的公共仓库、OCI 仓库和插件**。仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。按 Ctrl-C 后 Release 会停留在 pending 状态，就像 Helm 被强行杀死一样。
-    - **Helm 的模板函数 `call`、`decryptAES`、`derivePassword`、`encryptAES`、`fromToml` 和 `sha512sum`**。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。
+    - **Helm 的公共仓库、OCI 仓库和插件**。Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。按 Ctrl-C 后 Release 会停留在 pending 状态，就像 Helm 被强行杀死一样。
+    - **Helm 的少数模板函数，例如 `sha512sum`**。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。
     - **Prometheus 的 exporter**。附加组件 `prometheus` 提供约 40 个关于对象、容器和 HTTP 服务进程的指标，`/api/v1/label/__name__/values` 会列出它们。用到 `node_load1` 等其他常见指标的查询或规则会被拒绝。
     - **抓取及其配置**。指标每 15 秒直接从模拟环境读取一次。因此，nginx 的 Pod 虽然不提供 `/metrics`，也有 `http_requests_total`，而且 NetworkPolicy 拦不住抓取。探针的请求不计入。
-    - **Alertmanager、Prometheus 的网页和 `promtool` 的大部分功能**。把规则放进 ConfigMap `monitoring/prometheus-rules`，再查询 `ALERTS`，就能看到哪些规则触发了。`promtool` 只支持 `query instant` 和 `check rules`，且不支持任何选项。
+    - **Alertmanager、Prometheus 的网页和 `promtool` 的大部分功能**。把规则放进 ConfigMap `monitoring/prometheus-rules`，再查询 `ALERTS`，就能看到哪些规则触发了。
     - **延迟的波动，以及实验中持续流量占用的 CPU 时间**。发给同一个 Pod 的相同请求耗时相同。实验中的持续流量在相同的 Pod 之间平均分配，不占用 CPU 时间，也不会传到其他层。统计 CPU 周期数时，假定程序的后台工作每次持续 5 毫秒。
-    - **PromQL 和告警模板中较少用到的部分**。选择器、子查询、运算符、聚合和常用函数的行为与 Prometheus 3 一致。`@` 修饰符、对数、三角函数、`days_in_month`、`day_of_year`、`first_over_time`、时长表达式、原生直方图和实验性功能会被拒绝，查询结果也不附带警告。模板中可以使用 `$labels`、`$value`、`printf "%.2f"`、`humanize`、`humanize1024`、`humanizePercentage` 和 `humanizeDuration`。规则不能读取自己的结果，也不能读取同组中排在它后面的规则的结果。所有规则合计最多产生 5,000 个序列，记录三百万个样本。
+    - **PromQL 和告警模板中较少用到的部分**。选择器、子查询、运算符、聚合和常用函数的行为与 Prometheus 3 一致。其余功能会被拒绝，查询结果也不附带警告。模板中可以使用 `$labels`、`$value`、`printf "%.2f"`、`humanize`、`humanize1024`、`humanizePercentage` 和 `humanizeDuration`。规则不能读取自己的结果，也不能读取同组中排在它后面的规则的结果。所有规则合计最多产生 5,000 个序列，记录三百万个样本。
 nodes-and-the-laptop:
-  source: 3hub89
-  linted: 9fs493
+  source: sz9t3r
+  linted: bd4ld2
   text: |-
     ## 节点与笔记本电脑
 
-    - **在工作节点上执行 `etcdctl`，在探针中执行 `kubectl`，以及在笔记本电脑以外的地方执行 `kubectl proxy` 或 `port-forward`**。它们都会提示未模拟。在控制平面节点上，root 如果没有自己的 kubeconfig，就使用 `/etc/kubernetes/admin.conf`。
     - **笔记本电脑上 `curl` 的长连接**。每个 URL 单独使用一条连接。在其他地方，curl 会复用同一条连接，并支持最多包含 100 个数字的范围。
     - **互联网**。kubectl 和笔记本电脑上的 curl 会从 `~/downloads/HOST/PATH` 读取 URL 的内容，页面会请你提供这个文件。Flannel 的清单和 pkgs.k8s.io 的密钥已经内置。
     - **凭据插件、基本认证、代理，以及 kubectl 的少数参数，例如 `port-forward --address`**。kubectl 会拒绝这样的 kubeconfig 或参数，或者警告它不起作用。令牌和客户端证书可以使用。所有程序都不使用 `HTTPS_PROXY`。只有指定了 `--pod-running-timeout`，`logs` 和 `exec` 才会等待工作负载的第一个 Pod。
@@ -87,58 +82,54 @@ nodes-and-the-laptop:
     - **用 `openssl` 生成真正保密的密钥、加密的密钥或椭圆曲线密钥**。`genrsa`、`req` 和 `x509 -req` 可以生成 RSA 密钥和证书，也支持 `-config` 和 `-extfile`；`rand` 可以输出 Base64 或十六进制。这些密钥和字节是可预测的，切勿在模拟器之外使用。
     - **大多数控制平面参数的效果**。参数未知、取值无效、文件缺失、端口错误、访问 etcd 的证书或服务端证书有误、kubeconfig 损坏，都会导致组件故障。`--controllers` 和监听地址有效，API 服务器中有关准入插件、鉴权模式、匿名访问、令牌文件、受众、令牌最长有效期、性能分析、密码套件、最低 TLS 版本（1.2 或 1.3）、审计日志和加密的参数也有效。除此之外，修改或删除任何参数都不起作用，例如 `--client-ca-file` 和调度器的 `--config`。保存清单时终端会给出提示，组件日志中也有说明。
     - **ABAC 和 Webhook 鉴权模式、`--authorization-config`、OIDC、JWT 和 webhook 认证器，以及大多数默认关闭的准入插件**。它们不起作用，你会看到同样的提示。AlwaysPullImages、DenyServiceExternalIPs、ImagePolicyWebhook 和 NodeRestriction 有效。只有 PodSecurity 和 ImagePolicyWebhook 会采用 `--admission-control-config-file` 中的设置。ImagePolicyWebhook 把后端的证书视为由集群的 CA 签发，不发送客户端证书，也不会重试。
-    - **TLS 中的加密和签名**。握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与 API 服务器、etcd、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
+    - **TLS 中的加密和签名**。握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与控制平面、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
     - **etcd 的数据文件，以及大多数内置资源类型的存储形式**。Secret 和 ConfigMap 是真实的 protobuf，自定义资源是真实的 JSON。其他资源类型以 JSON 显示，`etcdctl get` 会说明这一点。快照不是真实的数据库文件，但其中的值相同，只是没有它们的历史。etcd 数据目录中没有预写日志，只有一个不含任何值的占位文件，`grep` 会说明这一点。真实的文件暴露的内容和快照一样多。
-    - **静态加密的真实加密算法和 `kms` 提供程序**。加密后的值带有真实的前缀，也需要对应的密钥才能读取，但前缀之后的字节不是 AES 或 secretbox 的密文。使用 `kms` 时，API 服务器会退出并说明原因。如果 API 服务器启动时缺少某个 Secret 的密钥，`/readyz` 会失败，但它的 Pod 仍然就绪，除非你给它加上就绪探针。
+    - **静态加密的真实加密算法和 `kms` 提供程序**。加密后的值带有真实的前缀，也需要对应的密钥才能读取，但前缀之后的字节不是 AES 或 secretbox 的密文。使用 `kms` 时，API 服务器会退出并说明原因。
     - **审计 webhook、超过 4 MiB 的审计日志，以及部分审计事件**。更大的日志会丢掉较早的一半，并在第一行说明。把 `--audit-log-maxsize` 设得更小，日志就会轮转，最多保留十个备份。日志中没有 API 服务器自己的请求、探针、控制平面的领导者选举和 `Panic` 阶段，也没有关于延迟、准入 webhook 和准入策略的注解。控制器、插件和 Pod 中的 kubectl 显示为所在节点的地址。
-    - **API 服务器在 etcd 中的租约**。Event 没有租约，`etcdctl` 会在本应显示租约的地方给出说明。
     - **控制平面的 Lease 在 etcd 中的续约，以及领导者选举的实际效果**。`kube-system` 中的 Lease 随各自组件的启停而变化，可以读取和监听。它们不存入 etcd，不产生 Event，也不能修改。控制器管理器重启后，还没拿到 Lease 就会开始工作；领导者连不上 API 服务器时也会继续运行。
-    - **外部 etcd 的配置、文件和日志，以及只在一个方向上被阻断的对等端口**。在 etcd 的关卡中，`ssh etcd-1` 可以登录成员所在的机器。`systemctl` 可以启动、停止和强制终止它的单元，该单元不会自动重启。只有两个成员互相都无法连接时，`iptables` 才会把它们隔开。`etcdctl` 要在笔记本电脑上运行。
+    - **外部 etcd 的配置、文件和日志，以及只在一个方向上被阻断的对等端口**。`systemctl` 可以启动、停止和强制终止它的单元，该单元不会自动重启。只有两个成员互相都无法连接时，`iptables` 才会把它们隔开。`etcdctl` 要在笔记本电脑上运行。
     - **etcd 以空数据启动，或以恢复之前的旧数据启动**。etcd 会退出，并在日志中说明。从恢复后未经改动的快照则可以正常启动。在 etcd 的 Pod 内，`etcdctl` 只能访问该成员。在笔记本电脑上，它不检查证书。
     - **kubelet 的大多数配置**。有效的配置有 `maxPods`、`clusterDNS`、`clusterDomain`、`staticPodPath`、`containerRuntimeEndpoint`、`failSwapOn`、`failCgroupV1`、`seccompDefault`、`authentication`、`authorization.mode`、`address`、`readOnlyPort`、`healthzPort`、`healthzBindAddress`、预留资源、内存和磁盘空间的驱逐阈值，以及 kubelet 单元文件中的 `ExecStart` 和环境变量。如果改了其他配置，`systemctl restart` 会把它们列出来。kubelet 用自己的 kubeconfig 连接不上时会退出，而真实的 kubelet 会不断重试。
-    - **kubelet API 的大部分内容**。`/pods`、`/runningpods/`、`/healthz`、`/configz`、`/stats/summary` 和 `/containerLogs` 可以使用。`/exec`、`/metrics` 等其他路径，以及持续跟踪日志的请求，会在认证和鉴权之后被拒绝。kubelet 不缓存判定结果，所以 RBAC 的改动立即生效，而不是最多等五分钟。
+    - **kubelet API 的大部分内容**。`/pods`、`/runningpods/`、`/healthz`、`/configz`、`/stats/summary` 和 `/containerLogs` 可以使用。kubelet 不缓存判定结果，所以 RBAC 的改动立即生效，而不是最多等五分钟。
     - **Kubernetes 各版本之间的差异，以及 kubeadm 的大多数可选配置**。所有集群的网段都相同，`kubeadm init` 只能在 `control-plane` 上运行。`--dry-run` 和大多数阶段会被拒绝。其他差异见[安装与升级集群](kubeadm.md)。
     - **节点上的其他软件包、内核模块和 systemd 单元**。apt 只能列出和改动 kubeadm、kubectl 与 kubelet；containerd 始终是装好的。`systemctl` 可以控制 kubelet 和 containerd，但不能屏蔽它们。`ss` 和 `lsof -i` 会列出监听中的套接字，但不包括 sshd 的。内核模块中只有 `br_netfilter` 起作用。Kubernetes 需要的目录可以清空，但不能删除。
-    - **程序文件的内容、inode 编号，以及其他用户的登录**。`sha256sum` 和 `sha512sum` 可以校验普通文件，但不能校验 kubelet、kubeadm 和 kubectl。`stat` 会省略它无法填写的行。`useradd` 和 `groupadd` 创建的账号可以作为节点上文件的属主。
+    - **程序文件的内容、inode 编号，以及其他用户的登录**。`sha256sum` 和 `sha512sum` 可以校验普通文件，但不能校验 kubelet、kubeadm 和 kubectl。`useradd` 和 `groupadd` 创建的账号可以作为节点上文件的属主。
     - **`node FILE.ts` 和调度器插件中 Node.js 的大部分功能**。程序遇到类、正则表达式、Promise、import，或者 `Date`、`process`、`Math.random` 等内置功能时，会停止并给出提示。`await` 不起作用，只有 `node` 有定时器。`console.log` 把对象打印成 JSON，`Object.freeze` 不提供任何保护。
     - **GRUB 中除内核参数以外的设置**。`update-grub` 和 `grub-mkconfig` 把 `/etc/default/grub` 和 `/etc/default/grub.d/*.cfg` 当作 shell 脚本执行，并写出只有一个条目的菜单。内核参数中只有 `systemd.unified_cgroup_hierarchy` 起作用。
-    - **内核日志和内核参数的大部分内容**。`sysctl -a` 会列出已模拟的网络参数，并说明其余参数没有列出。每发生一次 OOM 终止，`dmesg` 和 `journalctl -k` 会显示两行，其中进程的全部内存都算作常驻的匿名内存。
+    - **内核日志的大部分内容**。每发生一次 OOM 终止，`dmesg` 和 `journalctl -k` 会显示两行，其中进程的全部内存都算作常驻的匿名内存。
     - **在容器中用 `chroot` 和 `nsenter` 进入节点以外的位置**。以可写方式挂载节点根目录后可以使用 `chroot /host`；在启用了 `hostPID` 的特权 Pod 中可以使用 `nsenter -t 1 -m`。kubectl、kubeadm、etcdctl 和编辑器要通过 `ssh` 使用。特权容器能列出节点的部分设备，但不能读取或挂载它们。任何容器都不能向节点的守护进程发送信号。
     - **`/etc/hosts` 对部分客户端的影响**。`git`、`docker`、kubeadm、镜像拉取和集群组件不读取这个文件。其他网络工具会读取其中的 IPv4 地址。
-    - **监听地址对部分客户端的影响**。`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及带有 `host: 127.0.0.1` 的探针遵循 `--bind-address` 和 etcd 的监听 URL。其他探针、笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。
+    - **监听地址对部分客户端的影响**。`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及探针遵循 `--bind-address` 和 etcd 的监听 URL。笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。
     - **Cluster Autoscaler 移除未就绪的节点**。它只会移除就绪的节点。
     - **Kubernetes 组件的日志和指标**。组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在 `metricsBindAddress` 指定的地址上提供 `/proxyMode`。kubelet、kube-proxy 和控制平面都没有真实的 `/metrics` 和性能分析数据。
     - **大多数 CoreDNS 插件和 kube-proxy 配置**。警告和 Pod 的日志会列出不起作用的项。`kubernetes`、`forward`、`cache`、`log`、`reload`、`loop`、内联的 `hosts` 以及精确匹配域名的 `rewrite name` 可以使用。CoreDNS 启动时如果缺少所需权限，会返回 `SERVFAIL`，但仍会变为 Ready。
-    - **Git 的合并提交、交互式变基、冲突、stash、reflog 和钩子，以及其他服务器**。[`git`](git-and-flux.md#git) 提供日常命令，适用于没有合并的历史。`merge` 只做快进，也没有拉取请求。
     - **`flux bootstrap`、HelmRelease、镜像自动更新、通知、SOPS、变量替换，以及 Argo CD**。[Flux](git-and-flux.md) 调谐 GitRepository 和 Kustomization。如果其中某个对象使用了未模拟的字段，它的 `Ready` 状态条件会指出该字段。控制器不写日志，请查看 `flux events`。
 networks:
-  source: eem8ol
-  linted: 9o4813
+  source: b32yhu
+  linted: 3d5tlz
   text: |-
     ## 网络
 
     - **使用长连接的持续流量中的空闲连接**。客户端与每个 Pod 都有繁忙的连接，并且从不重试。Pod 中断这些连接，至少会丢一个请求；正常关闭则一个也不丢。
-    - **`ss` 和 `netstat` 中已建立的连接**。带 `-a` 时，两者会列出监听中的套接字，并说明缺少哪些内容。`ss` 还会显示客户端处于 `TIME-WAIT` 状态的套接字。
     - **`tcpdump` 中的部分流量和大多数载荷**。抓包能看到命令和程序发出的数据包，以及 kubelet 的探针请求（不含重定向之后的请求），看不到持续负载和控制平面自身的连接。`-A` 会打印明文 HTTP 和 `nc` 发送的文本，其他载荷和大多数头部字段显示为点。`-s` 接受 0，或者 80 及以上的值。
     - **`portmap` 插件的大多数设置**。`hostPort` 会得到该插件的 iptables 规则，`snat` 也有效。节点上最后一个 `hostPort` 消失后，所有 Pod 共用的链也随之消失。
-    - **通过 `nc` 来回对话**。容器中的监听端会发送启动时已有的输入，并把收到的内容写到输出。节点上的监听端只接受连接。如果用 `nc` 向 Web 服务器或数据库发送请求，它会提示缺少响应。
+    - **通过 `nc` 来回对话**。容器中的监听端会发送启动时已有的输入，并把收到的内容写到输出。节点上的监听端只接受连接。
     - **IPv6**。所有接口都没有 IPv6 地址，添加也会被拒绝。
     - **针对 `ssh` 的防火墙规则，以及针对 CoreDNS、控制器和插件的 API watch 请求的防火墙规则**。规则对这些连接不起作用，所以你总能登录节点去修复。
-    - **IPVS 中的活动连接，以及 `sed`、`nq`、`mh`、`fo`、`ovf`、`lblc` 和 `lblcr` 调度算法**。`rr`、`wrr`、`lc`、`wlc`、`sh` 和 `dh` 可用于 `ipvsadm`，也可用作 kube-proxy 的 `ipvs.scheduler`。每条连接都视为立即关闭，所以 `lc` 和 `wlc` 不会避开响应慢的服务器。遇到其他调度算法，kube-proxy 会改用 `rr` 并给出警告。无论使用哪种调度算法，持续负载都随机选择 Pod。
-    - **`traceroute` 和 `tracepath` 的等待时间，以及 `ipcalc` 不常见的用法**。没有应答的一跳不耗时，路由器会应答每个探测包，内核也不缓存路径 MTU。BusyBox、Alpine 和 netshoot 自带 BusyBox 的 `ipcalc`，在容器中可以用 `apt-get` 安装 Debian 的版本。
-    - **LACP 等其他 bond 模式，以及 ARP 监测**。`ip` 会拒绝相应的参数。bond 支持 `active-backup`、`balance-xor` 和 `balance-rr` 模式，多路径路由支持哈希策略 0 和 1。
+    - **IPVS 中的活动连接，以及不常用的调度算法**。`rr`、`wrr`、`lc`、`wlc`、`sh` 和 `dh` 可用于 `ipvsadm`，也可用作 kube-proxy 的 `ipvs.scheduler`。每条连接都视为立即关闭，所以 `lc` 和 `wlc` 不会避开响应慢的服务器。遇到其他调度算法，kube-proxy 会改用 `rr` 并给出警告。无论使用哪种调度算法，持续负载都随机选择 Pod。
+    - **`traceroute` 和 `tracepath` 的等待时间，以及 `ipcalc` 不常见的用法**。没有应答的一跳不耗时，路由器会应答每个探测包，内核也不缓存路径 MTU。
     - **路由协议（同一节点上各网络命名空间之间的 BGP 除外）**。`bird` 和 `birdc` 可以通过 eBGP 通告和撤销路由，并支持 `direct`、`static` 和 `kernel` 协议。会话会立即建立；遇到未模拟的语句，BIRD 会指出来。
     - **AWS 上的内部负载均衡器和 HTTPS 负载均衡器，以及负载均衡器的大多数注解**。Service 或 Ingress 上的事件会指出是哪项配置。面向互联网的 NLB 和 ALB 得到的是 IP 地址，而不是主机名。
-    - **Flannel 和 Amazon VPC CNI 插件以外的网络插件**。Flannel 支持 `vxlan` 和 `host-gw` 后端。使用其他后端或配置时，`flanneld` 会给出提示并停止运行。
+    - **Flannel 和 Amazon VPC CNI 插件以外的网络插件**。Flannel 支持 `vxlan` 和 `host-gw` 后端。
     - **AWS 中的安全组、前缀委派和子网地址耗尽**。遇到未模拟的配置，`aws-node` 会退出。
     - **DHCP 中继和续租，以及 224.0.0.1 以外的组播组**。在节点上，可以用 `dnsmasq --port=0` 分配地址，用 `dhcpcd -1` 申请地址。租约到期后，地址就会消失。发往其他组播组的数据包会被主机丢弃。
 inside-a-container:
-  source: 19npbj
-  linted: 9cl8pi
+  source: 2dh76d
+  linted: lzrsw3
   text: |-
     ## 容器内部
 
     - **下载软件包**。`apt-get`、`apt` 和 `apk` 可以安装约 30 种常用工具，安装时不使用网络，并会说明这一点。其他软件包会被拒绝。GNU Wget 和 netcat-traditional 输出的是 BusyBox 的消息，并附有提示。
-    - **容器内和节点上 `/proc` 和 `/sys` 的大部分内容，以及基础镜像的确切版本**。每个进程有 `cmdline`、`comm`、`status` 和 `ns`，容器中的进程还有 `environ` 和只读的 `root`。`/sys/class/net` 中有每个设备的地址、状态和计数器，`/proc/net` 中有 `arp`、`dev` 和 `route`。其他文件无法访问，列出目录时会提示内容不完整。`/var/log` 中 Debian 自己的日志只含一条提示。无论镜像标签是什么，`/etc/os-release` 显示的都是 Debian 12、Ubuntu 24.04 或 Alpine 3.22。
+    - **容器内和节点上 `/proc` 和 `/sys` 的大部分内容，以及基础镜像的确切版本**。每个进程有 `cmdline`、`comm`、`status` 和 `ns`，容器中的进程还有 `environ` 和只读的 `root`。`/sys/class/net` 中有每个设备的地址、状态和计数器，`/proc/net` 中有 `arp`、`dev` 和 `route`。无论镜像标签是什么，`/etc/os-release` 显示的都是 Debian 12、Ubuntu 24.04 或 Alpine 3.22。
     - **从脚本或管道启动的数据库会话**。通过 `kubectl exec -it` 或 `kubectl run -it` 运行，或者单独占一行运行时，`redis-cli`、`mysql` 和 `psql` 会显示提示符。输入的密码会明文显示。
     - **大文件的内容、写入耗时和 inode**。`dd`、`head -c` 和 `fallocate` 能瞬间写出任意大小的文件，这些文件会占用磁盘，也计入各项限制。超过 16 MiB 的文件无法读取，`tr` 等过滤器从 `/dev/zero` 或 `/dev/urandom` 只能读到 16 KiB。磁盘写满不会影响 etcd 和镜像拉取。

@@ -7,8 +7,8 @@ meta.description:
   linted: 5bb8en
   text: '# 真实客户端与真实集群'
 use-your-own-tools-with-a-simulated-cluster:
-  source: vgxtls
-  linted: p5mqcw
+  source: tr7wat
+  linted: f1f13b
   text: |-
     ## 用自己的工具访问模拟集群
 
@@ -16,14 +16,14 @@ use-your-own-tools-with-a-simulated-cluster:
 
     [[1]]
 
-    把这一行粘贴到另一个终端中（Windows 上会为 cmd 和 PowerShell 各输出一行），kubectl、Helm 以及官方的 Python 和 JavaScript 客户端就都能照常使用了：
+    把这一行粘贴到另一个终端中，kubectl、Helm 以及官方的 Python 和 JavaScript 客户端就都能照常使用了：
 
     [[2]]
 
-    容器是模拟的，所以不会拉取镜像，也不会启动真实的进程。按 Ctrl-C 会停止服务进程并丢弃集群。
+    不会拉取镜像，也不会启动真实的进程。按 Ctrl-C 会停止服务进程并丢弃集群。
 a-dashboard-k9s:
-  source: r47h4w
-  linted: ww1d33
+  source: jg1qua
+  linted: d8myet
   text: |-
     ## 仪表盘：k9s
 
@@ -31,7 +31,7 @@ a-dashboard-k9s:
 
     [[1]]
 
-    在第二个终端里粘贴 `export` 那一行，再运行 `k9s -n visits`。选中一个 Pod，按 `l` 查看日志，按 `d` 查看描述。按 Esc 返回，输入 `:deploy` 再按 Enter 列出 Deployment，按 `?` 列出其他按键，按 Ctrl-C 退出。在重要的集群上，熟悉这些按键之前先加上 `--readonly`。
+    在第二个终端里粘贴 `export` 那一行，再运行 `k9s -n visits`。选中一个 Pod，按 `l` 查看日志，按 `d` 查看描述。按 `?` 列出其他按键。在重要的集群上，熟悉这些按键之前先加上 `--readonly`。
 use-workbook-kubectl:
   source: wxjltw
   linted: yxgq4x

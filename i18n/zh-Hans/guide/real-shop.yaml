@@ -3,12 +3,12 @@ meta.description:
   linted: 8x24gd
   text: 用一条命令在真实集群上启动你的茶叶店，运行它的故障场景，并用 Flux 交付。
 (top):
-  source: e7mk7b
-  linted: jzsvuq
+  source: 6shgbl
+  linted: 7cemd9
   text: |-
     # 真正运行你的茶叶店
 
-    无论[项目](projects.md)做到哪个阶段，`local/` 目录都能用你的文件在 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/) 上把茶叶店运行起来。`workbook start project` 和“**下载到我的编辑器**”都带有这个目录。
+    无论[项目](projects.md)做到哪个阶段，`local/` 目录都能用你的文件在 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/) 上把茶叶店运行起来。
 
     需要安装什么、第一次怎样运行，见[在真实集群上开店](../book/real-cluster.mdx)一章。**这些脚本在真实节点上运行过，但没有在 kind 上运行过**，参见[测试过什么](#what-has-been-tested)。
 

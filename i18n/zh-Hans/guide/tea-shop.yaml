@@ -75,8 +75,8 @@ endpoints:
     | `/internal/queue` | `api` | 等待中的收据数 `waiting`，以及 `oldestSeconds` |
     | `POST /internal/resend` | `api` | 把所有收据重新放入队列，或只放入 `reference` 指定的那一张 |
 run-it-for-real:
-  source: 01spne
-  linted: c32sbd
+  source: 5f4cpo
+  linted: 7yupk2
   text: |-
     ## 真正运行它
 
@@ -86,7 +86,7 @@ run-it-for-real:
 
     不使用容器时，用 `SHOP_VERSION` 选择版本。
 
-    有一项测试会用真实的 PostgreSQL 和 Redis 运行这些程序，并要求响应、日志和退出码与模型一致。Dockerfile 也可以在模拟器中构建。虽然基础镜像是占位镜像，构建结果运行的却是模型，因此修改代码在模拟器中不起作用。
+    有一项测试会用真实的 PostgreSQL 和 Redis 运行这些程序，并要求响应、日志和退出码与模型一致。Dockerfile 也可以在模拟器中构建，但构建结果运行的是模型，因此修改代码在模拟器中不起作用。
 
     模型有以下不同：
 

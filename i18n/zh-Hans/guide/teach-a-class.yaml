@@ -10,8 +10,8 @@ meta.description:
 
     一份作业用一个文件来定义。由它可以生成一个供学员作答的网站，以及一个为他们交来的作业评分的仓库。你需要 Node.js 26 或更高版本和[本书的命令](install.md)，不需要服务器或账号。
 write-the-assignment:
-  source: 2h6l7z
-  linted: lj9om7
+  source: af040k
+  linted: yxkfhp
   text: |-
     ## 编写作业
 
@@ -31,8 +31,8 @@ write-the-assignment:
     - `hideAnswers: true` 让反馈不给出正确答案和试卷的解法，并去掉带题目的实验的最后一条提示。
     - `withKeys: true` 会下发你自己题目的标准答案，否则这些题只有在你评分时才会批改。
     - `seedPerLearner: true` 会[给每位学员不同的题目](#give-each-learner-different-work)。
-    - `labs`、`handout` 和 `site` 用来指定别的目录。`site: false` 表示不生成网站；`site` 相同的多份作业会并列在同一个网站上。
-    - `id` 用来代替目录名。故障演练和试卷按它抽取，也可以按 `seed` 抽取。
+
+    `site`、`id` 和 `seed` 等其他字段见 [Schema](lab-reference.md) `workbook.assignment.v1.json`。
 
     `workbook start ID… --assignment DIR` 只生成下发目录，没有作业定义文件和网站，可用的选项相同。
 hand-it-out:
@@ -48,8 +48,8 @@ hand-it-out:
 
     学员在网站上作答，点击“**保存答卷文件**”，再把这一个文件上传到自己的仓库。在终端中，无需安装就能运行 `node workbook.mjs play`。CI 任务的摘要会显示每个部分中哪些已完成、哪些还没完成。没有未完成的练习时，它就显示为绿色，并列出哪些答案还要用你的标准答案来批改。
 grade-the-class:
-  source: dpyypr
-  linted: afccul
+  source: vscl80
+  linted: 02ibdb
   text: |-
     ## 为全班评分
 
@@ -59,12 +59,12 @@ grade-the-class:
 
     `overview.html` 会显示谁卡在哪个检查项上，以及哪里错的人最多。一个实验尝试三次仍未通过就算卡住；在终端中作答的，只要答案未通过就算。尝试次数和提示的使用情况由学员自行报告。`gradebook.csv` 中有得分和备注，加上 `--subtotals` 还会有各系列的小计。`--reporter feedback=DIR` 会为每位学员写一份反馈。[Canvas 和 Moodle](canvas-and-moodle.md) 另有一页介绍。
 
-    `--locked` 用来指定你的作业、它的下发目录或锁文件。为全班评分只使用这些规则和你的评分器，绝不使用学员手里的副本。如果某个路径下可能有多位学员，命令会中止，并要求提供 `--class`、`--learner` 或学员名单。没有作业时，作答同一个实验的同级目录会各得一个结果。各个分班要分别评分。
+    `--locked` 用来指定你的作业、它的下发目录或锁文件。为全班评分只使用这些规则和你的评分器，绝不使用学员手里的副本。没有作业时，作答同一个实验的同级目录会各得一个结果。各个分班要分别评分。
 
     `--shard I/N` 从第 I 位学员开始，每 N 位中取一位评分，全班最多 5,000 位学员。所有分片的列都相同。kube-workbook 也是一个 GitHub Action，输入参数见它的 `action.yml`。
 add-a-roster:
-  source: f0u40s
-  linted: a3no2h
+  source: m20y7k
+  linted: 9kluh1
   text: |-
     ### 添加学员名单
 
@@ -72,10 +72,10 @@ add-a-roster:
 
     [[1]]
 
-    名单不区分大小写。不在名单上的目录不参与评分，只在警告中列出。请把名单保存为 UTF-8，或者指定它的编码，例如 `--roster-encoding windows-1250`。成绩册会用单引号防止文本被当作公式执行。
+    名单不区分大小写。不在名单上的目录不参与评分，只在警告中列出。成绩册会用单引号防止文本被当作公式执行。
 what-counts:
-  source: 1zjpxc
-  linted: thn8bu
+  source: ne2fa6
+  linted: ie3qpw
   text: |-
     ### 计分规则
 
@@ -89,7 +89,7 @@ what-counts:
     - 达到时间或内存上限的作答，保留此前已得的分数。如果是机器太慢，这一项的得分和总分都会留空。
     - 用到[未模拟的功能](not-simulated.md)的答案也许是正确的，所以会标注出来，供你复核。
 
-    学员添加的文件如果未被读取，例如文档、`.rar` 压缩包或隐藏的答案文件，备注会逐一列出。答卷文件最大 32 MiB。每位学员的 zip 文件最多嵌套四层，解压后最多 256 MiB，内层的 zip 文件则以 128 MiB 为限。
+    备注会逐一列出未被读取的文件。答卷文件最大 32 MiB。每位学员的 zip 文件最多嵌套四层，解压后最多 256 MiB，内层的 zip 文件则以 128 MiB 为限。
 change-a-running-assignment:
   source: q2bquc
   linted: ogv1l2

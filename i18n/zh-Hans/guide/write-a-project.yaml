@@ -27,12 +27,12 @@ meta.description:
 
     `solution/` 只存放与阶段开始时不同的内容：完整的文件，以及含有 `edits` 和 `deletes` 的 `changes.yaml`。[用例](lab-reference.md#cases)也可以有 `deletes`，还可以让之前阶段的检查项不通过。`workbook verify` 要求每个阶段新增的检查项在该阶段开始时不通过。
 assign-a-project:
-  source: iymlj4
-  linted: vlvxie
+  source: s6ogpi
+  linted: g0njiz
   text: |-
     ## 布置项目
 
-    在[作业](teach-a-class.md)中，可以指定整个项目，如 `project` 或 `custom/cafe`，也可以指定计分的最后一个阶段，如 `custom/cafe-hang`。`workbook start` 还接受阶段的序号，如 `--stage 2`。学员从第一阶段做起。本书的存档点和解法都是公开的。原样未改的存档点不得分，但只要改动过，就能得到它所解决的各阶段的分数。如果布置的是你自己的项目，作业不含之后的阶段，除公开的存档点外也不含解法。要在截止日期后公开存档点，请设置 `checkpoint: public`，再[更新作业](teach-a-class.md#change-a-running-assignment)。
+    在[作业](teach-a-class.md)中，可以指定整个项目，如 `project` 或 `custom/cafe`，也可以指定计分的最后一个阶段，如 `custom/cafe-hang`。`workbook start` 还接受阶段的序号，如 `--stage 2`。学员从第一阶段做起。本书的存档点是公开的，学员只要对它做过改动，就能得到它所解决的各阶段的分数。如果布置的是你自己的项目，作业不含之后的阶段，除公开的存档点外也不含解法。要在截止日期后公开存档点，请设置 `checkpoint: public`，再[更新作业](teach-a-class.md#change-a-running-assignment)。
 
     文件按其 `workbook.yaml` 指明的阶段评分。早于布置的阶段时，尚未到达的检查项不得分。晚于布置的阶段时，只计入布置的检查项；其中已撤销的检查项，只要撤销它的那个阶段的新检查项都通过，就算通过。
 

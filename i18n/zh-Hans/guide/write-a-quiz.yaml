@@ -6,8 +6,8 @@
 
     一份测验由两个文件组成：`quiz.yaml` 存放各题的标准答案和运行过程，`text/en.yaml` 存放文字。学员可以在页面上或 `answers.yaml` 中作答。
 a-quiz-for-your-class:
-  source: k640p8
-  linted: zpp33w
+  source: 6j0ge7
+  linted: qjkzj1
   text: |-
     ## 为你的班级编写测验
 
@@ -17,7 +17,7 @@ a-quiz-for-your-class:
 
     第一条命令会执行每个运行过程，并评判每个示例答案。你也可以把 `custom/basics` 写进[作业定义文件](teach-a-class.md)。
 
-    学员只拿到题目，拿不到标准答案和解析，你给出的反馈中也没有。页面和学员自己运行的评分都只记录答案。为全班评分时，会从 `labs/basics` 读取标准答案。如果这个目录移动了，评分就会中止，需要用 `--labs` 指定新位置。
+    学员只拿到题目，拿不到标准答案和解析，你给出的反馈中也没有。页面和学员自己运行的评分都只记录答案。为全班评分时，会从 `labs/basics` 读取标准答案。
 
     第一次布置作业时，测验目录里会多出一个随机文件 `salt.txt`。它决定选项字母的顺序，也让学员无法用锁文件验证自己的猜测。**请把它和测验放在一起，不要公开**，因为没有它就无法读取学员的答案。
 kinds-of-question:
@@ -113,11 +113,9 @@ a-quiz-in-the-book:
 
     进度按哈希值保存，它涵盖题目及其各个变体的 id、作答形式、事实、选项和标准答案。改动其中任何一项，学习者都要重新作答。要撤下一道题，把它从页面的 `<Quiz only>` 中去掉即可。它会移到实验索引中，并继续留在作业里。
 what-counts-as-a-mistake:
-  source: fxiq2p
-  linted: 25xl2o
+  source: 373ipr
+  linted: 4u6sc3
   text: |-
     ## 什么算答错
 
-    在本书的页面上，`kubectl get pdos` 这样的输入错误不算一次作答，只读的命令也不算。在 `answers.yaml` 中，两者都不得分。
-
-    要让这样的答案算作答错，把它列入 `wrong`。对于只读的命令，这只在带有 `prints` 或 `sends` 的题目中有效，此时 `diagnoses` 也有同样的效果。`kubectl get pods -o wide` 这类普通的查看命令始终不算作答。
+    [输入错误或只读的命令](progress.md#quizzes)在页面上不算一次作答，在 `answers.yaml` 中则不得分。要让这样的答案算作答错，把它列入 `wrong`。对于只读的命令，这只在带有 `prints` 或 `sends` 的题目中有效，此时 `diagnoses` 也有同样的效果。`kubectl get pods -o wide` 这类普通的查看命令始终不算作答。

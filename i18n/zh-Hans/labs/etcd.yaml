@@ -234,13 +234,17 @@ crash-the-leader/messages.stepped-down.next:
   linted: jh8s3m
   text: 重新开始，先停止领导者。
 crash-the-leader/hints.0:
-  source: nug3v2
-  linted: ysd276
-  text: 先停止领导者 `etcd-2`，再启动 `etcd-1`。选举结束后，运行 `etcdctl get teapots`。
+  source: dijpmj
+  linted: rpb59k
+  text: 先停止领导者 `etcd-2`，等待 5 秒，然后再启动 `etcd-1`。选举结束后，运行 `etcdctl get teapots`。
 crash-the-leader/simplified.0:
   source: 2oisj0
   linted: apvy8n
   text: 这里放慢了选举。默认情况下，1 到 2 秒后就会发起选举。
+crash-the-leader/simplified.1:
+  source: p1gp1h
+  linted: hpae1i
+  text: 领导者正常停止时，会把领导权交给一个跟随者；新领导者如果得不到多数派支持，几秒内就会退位。在它退位之前启动 `etcd-1`，本关也算通过，但这时 `etcd-1` 不经选举就会追上进度。
 patch-night/task:
   source: d2l78d
   linted: 9gokcw
