@@ -62,6 +62,8 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
   const width = knobWidth(text);
   const reach = (width * KNOB.scale) / 2 + KNOB.hintGap;
   const hintFits = xOf(slider.value) + reach + widthOf(exploreText.drag(), "bold") <= props.size.width;
+  // On a phone, a tap must not land on the next stop.
+  const stopReach = Math.min(RAIL.reach, Math.abs(xOf(slider.min + slider.step) - xOf(slider.min)) / 2);
   const named = { ...slider, text: names?.[slider.value] ?? slider.text };
   const stem = `M0 ${KNOB.lift - RAIL.stopRadius}V${stemTo - y + KNOB.lift}`;
   return (
@@ -76,7 +78,7 @@ function HandleRail({ rail, ...props }: RailProps): ReactNode {
         )}
         {stops.map(({ value, tone = "wait" }) => (
           <g key={value} transform={`translate(${xOf(value)} ${y})`} cursor="pointer" onClick={() => slider.set(value)}>
-            <circle r={RAIL.reach} fill="transparent" />
+            <ellipse rx={stopReach} ry={RAIL.reach} fill="transparent" />
             <circle
               r={RAIL.stopRadius}
               fill={tone === "bad" ? INK.paper : INK[tone]}
