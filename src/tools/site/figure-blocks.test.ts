@@ -34,18 +34,3 @@ test.each([
 ])("%s → %s is refused with its place", (good, bad, message) => {
   expect(() => place(FIGURE.replace(good, bad))).toThrow(`web.mdx:7: ${message}`);
 });
-
-test("a figure with a handle loads only near the window, unless it opens the chapter", () => {
-  const blocks = ["handle: lag", "handle: lag", "seconds: 7"].map((line) => ({
-    type: "code",
-    lang: "explorable",
-    value: `id: race\ninline: true\n${line}`,
-  }));
-  const tree = { type: "root", children: blocks };
-  placeFigures()(tree, { path: "web.mdx" });
-  expect(tree.children).toMatchObject([
-    { name: "InlineExplorable" },
-    { name: "Explorable", attributes: [{ name: "id" }, { name: "isInline" }] },
-    { name: "InlineExplorable" },
-  ]);
-});

@@ -39,8 +39,6 @@ export function placeFigures(): (tree: Node, file: { readonly path: string }) =>
 
 function explorableElement(block: string, attributes: Attributes): Node {
   const id = /^id: ["']?([\w-]+)/m.exec(block)?.[1] ?? "";
-  // A handle's scene has code of its own, which should load only near the window. Its served knob already takes the focus.
-  if (/^handle:/m.test(block) && !("isOpening" in attributes)) return elementOf("Explorable", { id, isInline: null });
   return elementOf(/^inline: true/m.test(block) ? "InlineExplorable" : "Explorable", { id, ...attributes });
 }
 

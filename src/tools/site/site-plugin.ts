@@ -5,6 +5,7 @@ import { packChunks } from "../../runtime/protocol/worker-chunks.ts";
 import type * as SiteData from "../site-data/site-data.ts";
 import { catalogAliases, writeSources } from "./site-languages.ts";
 import { siteOutput } from "./site-output.ts";
+import { UNUSED_THEME } from "./unused-theme.ts";
 
 /** The Docusaurus plugin that adds the labs' data, the worker and bundler settings. */
 export function sitePlugin(context: LoadContext): Plugin {
@@ -119,11 +120,13 @@ function bundlerSettings(
 ): object {
   const { resolve } = createRequire(import.meta.url);
   const themeHooks = join(dirname(resolve("@docusaurus/theme-common")), "hooks");
+  const nothing = resolve("@docusaurus/core/lib/client/exports/Noop.js");
   return {
     output: { publicPath: root, assetModuleFilename: "assets/files/[name].[contenthash:8][ext]" },
     resolve: {
       alias: {
         ...catalogs,
+        ...Object.fromEntries(UNUSED_THEME.map((name) => [`@theme/${name}`, nothing])),
         "@workbook/labs/files$": resolve("../../../labs/files/unavailable.ts"),
         [resolve("@docusaurus/core/lib/client/browserContext.js")]: resolve("../../theme/site/browser-context.tsx"),
         [join(themeHooks, "useCodeWordWrap.js")]: resolve("../../theme/site/use-code-word-wrap.ts"),

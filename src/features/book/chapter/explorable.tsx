@@ -9,11 +9,10 @@ interface Props {
   readonly id: string;
   /** Whether it stands before the chapter's first section. */
   readonly isOpening?: boolean;
-  readonly isInline?: boolean;
 }
 
 /** An `explorable` block of a chapter. It stays as it was served, without any code of its own, until it comes near the window. On a small screen, or if it needs the engine to play, it also waits for the reader to act. */
-export function Explorable({ id, isOpening = false, isInline }: Props): ReactNode {
+export function Explorable({ id, isOpening = false }: Props): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const [isReached, setReached] = useState(false);
   // Keys pressed in a lab must not start a hidden engine.
@@ -33,13 +32,7 @@ export function Explorable({ id, isOpening = false, isInline }: Props): ReactNod
     return () => listeners.abort();
   }, [isReached, isCovered]);
   return (
-    <figure
-      ref={figure}
-      data-explorable={id}
-      data-inline={isInline ? "" : undefined}
-      data-opening={isOpening ? "" : undefined}
-      data-pagefind-ignore=""
-    >
+    <figure ref={figure} data-explorable={id} data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
       <Island name={`explorable-${id}`} waiting={null} hydrates={isReached ? "now" : "never"}>
         <Loaded id={id} isOpening={isOpening} />
       </Island>
@@ -48,7 +41,7 @@ export function Explorable({ id, isOpening = false, isInline }: Props): ReactNod
 }
 
 /** A small figure that plays a recording. */
-export function InlineExplorable({ id, isOpening = false }: Omit<Props, "isInline">): ReactNode {
+export function InlineExplorable({ id, isOpening = false }: Props): ReactNode {
   const isCovered = useIsCovered();
   return (
     <figure data-explorable={id} data-inline="" data-opening={isOpening ? "" : undefined} data-pagefind-ignore="">
