@@ -1,24 +1,24 @@
 meta.description:
-  source: bhv7ai
-  linted: u7pcus
-  text: 经历发布、流量高峰、排空和节点故障，每遇到一次麻烦就完善一次服务的清单，再用演练检验你自己的清单。
+  source: qtwerr
+  linted: rdgjt3
+  text: 经历发布、暴风雨、排空和节点故障，每遇到一次麻烦就完善一次服务的清单，再用演练检验你自己的清单。
 (top):
-  source: lsnkop
-  linted: f4bzjf
+  source: 46fbun
+  linted: 6ztd3w
   text: |-
     周一，一家轮渡公司的时刻表网站上线了。它能启动，也有响应，可在风平浪静的日子里，几乎什么样的清单都能做到。这一周剩下的几天可不会这么平静。
 
     [[1]]
 
-    我们从刚好能用的清单开始，每遇到一次麻烦，只补上它要求的那一点。如果你自己的清单就在手边，也可以[直接去测](./capstone.mdx#drill)。
+    我们从刚好能用的清单开始，每遇到一次麻烦，就补上它要求的那一点。你也可以直接看[完整的清单](./capstone.mdx#complete-manifest)，或者[测试自己的清单](./capstone.mdx#drill)。
 (top)/explorable1.title:
   source: 8nnlxn
   linted: p8ua30
   text: 两个健康的副本，第一次发布
 (top)/explorable1.caption:
-  source: x7oqf8
-  linted: q94y01
-  text: 周一的清单遇上了周二的发布。
+  source: xg4sx2
+  linted: a8jdq6
+  text: 替换 Pod 期间，乘客仍在不断访问。
 (top)/explorable1.alt:
   source: 4x3bd1
   linted: dku1ub
@@ -32,8 +32,8 @@ meta.description:
   linted: vihb5r
   text: '**<<lost>> 个请求失败了**，尽管新旧两个版本都没有问题。'
 release-it:
-  source: 81btuq
-  linted: xso2at
+  source: uji8y3
+  linted: mamoqk
   text: |-
     ## 周一：Deployment、Service 和 Ingress
 
@@ -43,7 +43,7 @@ release-it:
 
     （模拟器运行不了轮渡网站的代码，所以用注解来[描述它的行为](../guide/own-images.md#describe-an-image)。）
 
-    乘客还需要一个访问入口。**Ingress**（入口规则）是一条规则，把发往某个主机名的 HTTP 请求交给 Service。执行规则的是一个代理，叫作 **Ingress 控制器**（Ingress controller）。用哪一个由 `ingressClassName` 指定，可选的值用 `kubectl get ingressclass` 查看：
+    乘客通过 **Ingress**（入口规则）访问网站，这条规则把发往某个主机名的 HTTP 请求交给 Service。执行规则的是一个代理，叫作 **Ingress 控制器**（Ingress controller）。用哪一个由 `ingressClassName` 指定，可选的值用 `kubectl get ingressclass` 查看：
 
     [[2]]
 
@@ -51,23 +51,65 @@ release-it:
 
     [[3]]
 first-release:
-  source: v6rm1d
-  linted: s2k3p1
+  source: kvanz3
+  linted: btb41s
   text: |-
-    ## 周二：发布需要探针和钩子
+    ## 周二：发布需要探针和 preStop
 
     你改正了一个开船时间，结果这次发布在新旧两头都丢了请求。新 Pod 还不能服务就收到了流量，所以需要[就绪探针](./probes.mdx#stop-a-broken-release)。旧 Pod 退出时还有请求陆续到达，所以需要 [preStop 休眠](./termination.mdx#prestop-hook)。
 
-    再加上存活探针，用来重启卡死的容器；还有[启动探针](./probes.mdx#startup-has-it-finished-starting)，即使启动最慢的那一次，也让存活探针先等着：
-
     [[1]]
-let-it-grow:
-  source: l6h7lu
-  linted: s6v83p
-  text: |-
-    ## 周三：暴风雨需要自动伸缩
 
-    暴风雨一来，大家都来查时刻表，两个 Pod 就不够用了。**HorizontalPodAutoscaler（HPA）**会根据负载调整副本数。可对一个 Pod 来说，多大的负载才算太大？容器用**资源请求**（resource request）来说明，也就是为它预留的 CPU 和内存。我们的容器将申请 `100m`，即十分之一个核。HPA 会增加 Pod，直到平均用量约为这个值的 60%。
+    把这两样都加上，再加上存活探针，用来重启卡死的容器；还有[启动探针](./probes.mdx#startup-has-it-finished-starting)，让存活探针等到启动完成，最慢的那次也不例外：
+
+    [[2]]
+first-release/explorable1.title:
+  source: ix2zso
+  linted: pjpe1c
+  text: 发布的新旧两头都要保护
+first-release/explorable1.caption:
+  source: 1xkkr9
+  linted: xwc65k
+  text: 先去掉 preStop，再去掉探针。
+first-release/explorable1.alt:
+  source: hb9qdj
+  linted: 6cbfl1
+  text: 没有探针，发往新 Pod 的请求会失败。只有探针，仍有少数发往旧 Pod 的请求失败。再加上 preStop 休眠，就没有请求失败了。
+first-release/explorable1.controls.level.label:
+  source: 9l2ywz
+  linted: jy9rhc
+  text: 清单
+first-release/explorable1.controls.level.options.0.label:
+  source: 0h06jr
+  linted: r92toj
+  text: 周一版
+first-release/explorable1.controls.level.options.1.label:
+  source: elzst3
+  linted: 4njxx2
+  text: + 探针
+first-release/explorable1.pictures.0.marks.0.label:
+  source: 8ozs02
+  linted: l1s45r
+  text: 发布 v2
+first-release/explorable1.results.0.text:
+  source: uhm0ht
+  linted: 6107kq
+  text: '**没有请求失败**。新 Pod 就绪后才有流量，旧 Pod 等流量停了才退出。'
+first-release/explorable1.results.1.text:
+  source: 1vdy83
+  linted: 2agwt7
+  text: '**仍有 <<lost>> 个请求失败**。新 Pod 没问题了，旧 Pod 却退出得太早。'
+first-release/explorable1.results.2.text:
+  source: funlvt
+  linted: hjpx20
+  text: '**<<lost>> 个请求失败**，大多是发给了仍在启动的新 Pod。'
+let-it-grow:
+  source: jqmdk2
+  linted: yxsu7p
+  text: |-
+    ## 周三：暴风雨需要 HPA
+
+    暴风雨一来，大家都来查时刻表，两个 Pod 就不够用了。**HorizontalPodAutoscaler（HPA）**会根据负载调整副本数。它拿实际用量与容器的**资源请求**（resource request）比较，后者就是为容器预留的 CPU 和内存。我们的容器将申请 `100m`，即十分之一个核。HPA 会增加 Pod，直到平均用量约为这个值的 60%。
 
     [[1]]
 
@@ -75,114 +117,119 @@ let-it-grow:
 
     [[2]]
 
-    网站处理每个请求要消耗 50 毫秒的 CPU 时间，所以每秒四个请求就相当于这场暴风雨：
+    每个请求消耗 50 毫秒的 CPU 时间，那么每秒四个请求就相当于这场暴风雨：
 
     [[3]]
 
     只要有一个容器没有设置 CPU 资源请求，或者集群缺少附加组件 metrics-server，`TARGETS` 就会显示 `<unknown>`。
 let-it-grow/explorable1.title:
-  source: xan7cx
-  linted: uvwilh
-  text: 暴风雨需要四个 Pod
-let-it-grow/explorable1.caption:
-  source: rjm31b
-  linted: 9uzlbb
-  text: 每个 Pod 应承担 60m 的 CPU 负载。再试试像周一那样只允许两个。
+  source: ppn40x
+  linted: cjkk3g
+  text: 暴风雨带来的 CPU 负载需要四个 Pod
 let-it-grow/explorable1.alt:
-  source: a4g5uj
-  linted: 0y17zi
-  text: 负载升到 200 毫核时，HPA 把 Pod 从两个增加到四个。如果最多只允许两个，整场暴风雨期间都缺两个 Pod。
-let-it-grow/explorable1.controls.most.label:
-  source: 5783p9
-  linted: vccuqw
-  text: Pod 数量上限
-let-it-grow/explorable1.pictures.0.label:
-  source: 9o2n5y
-  linted: oe89bh
-  text: 毫核
+  source: fhwp1s
+  linted: 0iozsx
+  text: 只有两个 Pod 时，它们都几乎用满了申请的 CPU。有三个时，平均用量仍高于 60% 的目标，从四个起才低于目标。
+let-it-grow/explorable1.controls.count.label:
+  source: gs85zb
+  linted: 00ca48
+  text: Pod 数
+let-it-grow/explorable1.controls.count.format:
+  source: 3n00od
+  linted: 2jai6w
+  text: <<value>> 个 Pod
 let-it-grow/explorable1.results.0.text:
-  source: ozi0oz
-  linted: 8yotgd
-  text: '**缺两个 Pod**，所以现有的两个用满了为它们预留的 CPU。'
+  source: 3452lv
+  linted: wvwchu
+  text: 平均 <<percent>>%，高于目标
 let-it-grow/explorable1.results.1.text:
-  source: nf2ju3
-  linted: wpdukf
-  text: '**HPA 把网站扩容到 <<peak>> 个 Pod**，因为只有三个的话，每个的用量都会超过 60m。'
-lose-a-node:
-  source: yii0kh
-  linted: rwa0p8
+  source: klkdx6
+  linted: 9ih0w8
+  text: 低于目标
+drain:
+  source: qlmo3c
+  linted: at92aa
   text: |-
-    ## 周四和周五：节点排空，节点宕机
+    ## 周四：排空需要 PodDisruptionBudget
 
-    暴风雨过去，网站又回到两个 Pod。它们完全可能落在同一个节点上，而周四，管理员**排空**（drain）了这个节点，也就是在维护之前驱逐上面的 Pod。周五，这个节点断电了。
+    暴风雨过去，剩下的两个 Pod 恰好在同一个节点上。管理员**排空**（drain）了这个节点，也就是在维护之前驱逐上面的 Pod。
 
     [[1]]
 
     排空会事先征求同意，所以 **PodDisruptionBudget**（Pod 干扰预算）可以让它每次只驱逐一个 Pod。要写 `maxUnavailable: 1`，因为如果写成 `minAvailable: 2`，只要 HPA 缩到两个副本，排空就会卡住：
 
     [[2]]
-
-    断电可不会征求同意，而且 Kubernetes 要等大约六分钟才重建这个节点上的 Pod。这时只有原本就在别处的副本才管用，所以要[把副本分散到不同节点](./scheduling-methods.mdx#topology-spread)：
-
-    [[3]]
-
-    即便如此，在 Kubernetes [发现故障](./failure-detection.mdx)之前，仍有部分请求会发往宕机的节点。这靠清单解决不了，所以客户端要设置较短的超时并重试。你还可以[让每份清单把每一天都过一遍](/explore/ready-for-monday/)。
-lose-a-node/explorable1.title:
-  source: nifpgp
-  linted: qv9ffk
-  text: 两个副本都在同一个节点上
-lose-a-node/explorable1.caption:
-  source: pppmkj
-  linted: u7m7w5
-  text: 这两天的问题各有各的解法。
-lose-a-node/explorable1.alt:
-  source: ix4k58
-  linted: blv0q6
-  text: 排空会同时驱逐两个 Pod，导致请求失败，除非有干扰预算留住其中一个。断电会让网站中断，除非有一个 Pod 在别的节点上。
-lose-a-node/explorable1.controls.day.label:
-  source: dhy6q3
-  linted: tdu630
-  text: 故障场景
-lose-a-node/explorable1.controls.day.options.0.label:
-  source: qfn5ee
-  linted: hdrbt9
-  text: 排空
-lose-a-node/explorable1.controls.day.options.1.label:
-  source: u9cg21
-  linted: 770k7k
-  text: + 干扰预算
-lose-a-node/explorable1.controls.day.options.2.label:
-  source: omp4n8
-  linted: 8cw4k4
-  text: 宕机
-lose-a-node/explorable1.controls.day.options.3.label:
-  source: 2kophe
-  linted: zv63jk
-  text: + 分散副本
-lose-a-node/explorable1.pictures.0.marks.0.label:
+drain/explorable1.title:
+  source: y3jmot
+  linted: v1zn2a
+  text: 排空时，两个副本都在同一个节点上
+drain/explorable1.caption:
+  source: oz9x9j
+  linted: y3uqyi
+  text: 留意横条之间的空档，再加上干扰预算试试。
+drain/explorable1.alt:
+  source: i8wr5u
+  linted: lyxnbv
+  text: 排空会同时驱逐两个 Pod，导致请求失败，除非有干扰预算留住其中一个。
+drain/explorable1.controls.budget.label:
+  source: 9yofee
+  linted: 171w8n
+  text: 加上干扰预算
+drain/explorable1.pictures.0.marks.0.label:
   source: 6618jg
   linted: 3kb1d8
   text: 排空 worker-1
-lose-a-node/explorable1.pictures.0.marks.1.label:
+drain/explorable1.results.0.text:
+  source: yvsvmr
+  linted: x86hw2
+  text: '**没有请求失败**。第二个 Pod 一直留到第一个的替代者就绪。'
+drain/explorable1.results.1.text:
+  source: ayv1d7
+  linted: ts3e24
+  text: '**<<lost>> 个请求失败**，因为排空同时驱逐了两个 Pod。'
+lose-a-node:
+  source: 0msokt
+  linted: id0pjc
+  text: |-
+    ## 周五：节点故障需要分散部署
+
+    节点断电可不会征求同意，而且 Kubernetes 要等大约六分钟才重建上面的 Pod。
+
+    [[1]]
+
+    这时只有原本就在别处的副本才管用，所以要[把副本分散到不同节点](./scheduling-methods.mdx#topology-spread)：
+
+    [[2]]
+
+    即便如此，在 Kubernetes [发现故障](./failure-detection.mdx)之前，仍有部分请求会发往宕机的节点。这靠清单解决不了，所以客户端要设置较短的超时并重试。
+lose-a-node/explorable1.title:
+  source: 88rja0
+  linted: g0jb2m
+  text: 干扰预算挡不住断电
+lose-a-node/explorable1.caption:
+  source: wkgyb7
+  linted: oz4idk
+  text: 把 Pod 分散开，看看能挽回多少。
+lose-a-node/explorable1.alt:
+  source: 95pb06
+  linted: yphbi7
+  text: 两个 Pod 都在故障节点上时，此后的请求全部失败。如果有一个 Pod 在别处，起初约有一半请求失败，等 Kubernetes 发现故障，就不再失败了。
+lose-a-node/explorable1.controls.spread.label:
+  source: 2j8u61
+  linted: tuevy7
+  text: 分散 Pod
+lose-a-node/explorable1.pictures.0.marks.0.label:
   source: kysstx
   linted: 1gn1ne
   text: worker-1 宕机
 lose-a-node/explorable1.results.0.text:
-  source: bapky2
-  linted: 40nfc8
-  text: '**没有丢失请求**。第二个 Pod 一直留到第一个的替代者就绪。'
+  source: hf9jcd
+  linted: ztimf0
+  text: '**网站仍然可用**。不过在 Kubernetes 发现故障之前，发往宕机 Pod 的 <<lost>> 个请求还是失败了。'
 lose-a-node/explorable1.results.1.text:
-  source: g8uvrp
-  linted: 75zmvj
-  text: '**服务短暂中断**。排空同时驱逐了两个 Pod。'
-lose-a-node/explorable1.results.2.text:
-  source: 7z3lr8
-  linted: nfufjn
-  text: '**网站在一分钟内恢复**，这时请求已不再发往宕机节点上的 Pod。'
-lose-a-node/explorable1.results.3.text:
-  source: eko139
-  linted: iv2xoe
-  text: '**网站中断了**。这里没有发生驱逐，所以干扰预算帮不上忙。'
+  source: no7cgi
+  linted: aicjso
+  text: '**网站中断了**，而且要持续大约六分钟。'
 drill:
   source: hecogz
   linted: cz4wil
@@ -201,9 +248,9 @@ drill:
 
     每项失败都会给出原因，如果有安全的改法，还会附上演练验证过的补丁。在终端里，[`workbook drill deploy/`](../guide/drill.md) 也能做同样的事。五项全部通过，你就算熬过了这糟糕的一周，而且没有人因此误船。
 drill/figure1.caption:
-  source: ysbzz5
-  linted: ztx478
-  text: 这一周里，演练对轮渡网站各版清单的判定结果。
+  source: ksw83j
+  linted: 1nfabk
+  text: 演练对轮渡网站各版清单的判定结果。启动缓慢时，Pod 没有被探针杀死就算通过；失去节点时，还有一个副本在提供服务就算通过。
 drill/figure1.alt:
   source: ovcpdl
   linted: 1v0pqj
@@ -341,26 +388,78 @@ drill/figure1.rows.2.fields.4.note:
   linted: vxhevt
   text: 通过
 checklist:
-  source: 121swu
-  linted: 7xpmls
+  source: xd6eeg
+  linted: sjv6pt
   text: |-
-    ## 生产环境：检查表上的其余各项
+    ## 生产环境：检查表
 
-    演练看不到你的代码、镜像和敏感数据，所以下面这些要自己检查。
+    演练看不到你的代码、镜像和敏感数据。
 
     | 方面 | 检查内容 |
     | --- | --- |
     | 镜像 | [版本是固定的](./images.mdx#a-tag-can-move-a-digest-cannot)，里面[没有不该公开的文件](./images.mdx#ship-only-what-the-application-needs)。私有镜像仓库还需要[拉取凭据](./images.mdx#pull-from-a-private-registry)。 |
     | 密码 | [放在 Secret 里](./configuration.mdx#keep-passwords-in-a-secret)，而且 Secret 不进 Git。 |
-    | 存活探针 | [不检查数据库](./probes.mdx#what-probes-cannot-repair)。 |
-    | 终止 | 应用[收得到 SIGTERM](./termination.mdx#when-the-signal-does-not-arrive)，并在[宽限期](./termination.mdx#the-grace-period)内[关闭连接](./termination.mdx#kept-connections)。 |
+    | 探针 | 配有[就绪探针和启动探针](./capstone.mdx#first-release)，存活探针[不检查数据库](./probes.mdx#what-probes-cannot-repair)。 |
+    | 副本 | 至少两个，[分散部署](./capstone.mdx#lose-a-node)，并配有[干扰预算](./maintenance.mdx#limit-the-disruption)。用了 HPA，就[不写 `replicas`](./capstone.mdx#let-it-grow)。 |
+    | 终止 | [preStop 休眠](./termination.mdx#prestop-hook)之后，应用[收得到 SIGTERM](./termination.mdx#when-the-signal-does-not-arrive)，并在[宽限期](./termination.mdx#the-grace-period)内[关闭连接](./termination.mdx#kept-connections)。 |
     | 资源 | [资源请求和限制](./resources.mdx#choose-the-values)参照有负载时 `kubectl top pods` 的结果。 |
     | 用户 | 镜像用数字 ID [指定了 root 以外的用户](./pod-security.mdx#restrict-the-container-security-contexts)，否则 `runAsNonRoot: true` 会拒绝启动它。容器[没有用不到的写权限和 API 令牌](./pod-security.mdx#read-only)。 |
     | 网络 | Ingress 配有[证书](./ingress-l7.mdx#the-ingress-and-its-controller)，[NetworkPolicy](./isolation.mdx) 挡住其他调用方，请求失败时有[告警](./monitoring.mdx)通知你。 |
-
-    想以轮渡网站的清单为起点，就复制周五的 Deployment：
+complete-manifest:
+  source: jxzhul
+  linted: qkr4j6
+  text: |-
+    ## 完整的清单
 
     [[1]]
+
+    把这六个对象都复制下来，作为自己清单的起点，再到[练习场](/playground/)里演练你的那场暴风雨：
+
+    [[2]]
+complete-manifest/figure1.caption:
+  source: agk5pb
+  linted: deff8g
+  text: 每个箭头都是一处必须对得上的名称或标签。
+complete-manifest/figure1.alt:
+  source: et4c6g
+  linted: g3v5ay
+  text: Ingress 指向 Service，Service 选中 Pod。HPA 对 Deployment 扩缩容，Deployment 创建 Pod。Pod 读取 ConfigMap，干扰预算也选中这些 Pod。
+complete-manifest/figure1.boxes.ingress.label:
+  source: w0o9kw
+  linted: arojxv
+  text: Ingress
+complete-manifest/figure1.boxes.hpa.note:
+  source: lj4oap
+  linted: 8miahm
+  text: 2 到 6 个副本
+complete-manifest/figure1.boxes.service.label:
+  source: 8ta2zd
+  linted: gpuc3t
+  text: Service
+complete-manifest/figure1.boxes.service.note:
+  source: j3iwv4
+  linted: l1m747
+  text: 80 端口
+complete-manifest/figure1.boxes.deployment.label:
+  source: ie301g
+  linted: tcwml0
+  text: Deployment
+complete-manifest/figure1.boxes.pods.label:
+  source: gs85zb
+  linted: 00ca48
+  text: Pod 数
+complete-manifest/figure1.boxes.pods.note:
+  source: kucdco
+  linted: y29e99
+  text: 8080 端口
+complete-manifest/figure1.boxes.budget.label:
+  source: p37s0i
+  linted: zo4g28
+  text: 干扰预算
+complete-manifest/figure1.boxes.budget.note:
+  source: 2prpq9
+  linted: 3nd0xw
+  text: 每次一个
 troubleshooting:
   source: tl6dit
   linted: 5ftj2t

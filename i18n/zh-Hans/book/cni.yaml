@@ -42,8 +42,8 @@ meta.description:
   linted: tz1sqq
   text: '**在节点上修了三处，终于连通**。没有一处是 Kubernetes 自己完成的。'
 what-has-to-happen-for-each-pod:
-  source: g7oeki
-  linted: v1njb9
+  source: 6b0d0p
+  linted: nkbzb0
   text: |-
     ## Pod 需要什么：veth pair、网桥和路由
 
@@ -55,50 +55,48 @@ what-has-to-happen-for-each-pod:
 
     Pod 起初只是一个空的[网络命名空间](./pods.mdx)，所以首先要有一根网线。**veth pair**（虚拟以太网对）就是一根虚拟网线，一端是 Pod 的接口 `eth0`，另一端插在节点的**网桥**（bridge）`cni0` 上。网桥是软件交换机，连着该节点上的所有 Pod（003-39）。
 
+    Pod 还需要地址，以及用来发送应答的**默认路由**（default route）。下图中，客户端沿蓝线 ping 正常的 Pod `api`，绿线是应答。
+
     [[2]]
 
-    路由指明每个数据包该往哪里发。正常的 Pod 有这样两条：
+    `api` 把每个数据包发往哪里，看它的路由就知道：
 
     [[3]]
 
-    第二行是随 Pod 的地址 `10.244.1.2` 一起产生的，通往它自己的子网。发往别处的数据包则按**默认路由**（default route）交给网关，由网关继续转发。网关通常必须在同一个子网里，所以网桥也有一个地址。
+    第二行是随 Pod 的地址 `10.244.1.2` 一起产生的，通往它自己的子网。发往别处的数据包则按默认路由交给网关，由网关继续转发。网关通常必须在同一个子网里，所以网桥也有一个地址。
 
     [[4]]
 what-has-to-happen-for-each-pod/explorable1.title:
   source: 01b1nm
   linted: ld7hlz
   text: Pod 需要网线、地址和路由
-what-has-to-happen-for-each-pod/explorable1.caption:
-  source: elkbmv
-  linted: kbhh06
-  text: '`web` 每多一样东西，`api` 发来的 ping 就多走一步。'
 what-has-to-happen-for-each-pod/explorable1.alt:
   source: ykknu9
   linted: 8aanlp
   text: 没有 veth pair，ping 停在网桥。有了 veth pair，ping 却找不到地址。有了地址，ping 能到达；再有默认路由，应答才能返回。
-what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.0.label:
-  source: dj95t0
-  linted: p4zzd3
-  text: 什么都没有
-what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.1.label:
-  source: ruvcub
-  linted: m5u2jd
-  text: veth pair
-what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.2.label:
-  source: jex36i
-  linted: ar6qv7
-  text: IP 地址
-what-has-to-happen-for-each-pod/explorable1.pictures.0.steps.3.label:
-  source: qfg984
-  linted: kx1kmz
-  text: 默认路由
+what-has-to-happen-for-each-pod/explorable1.controls.parts.label:
+  source: 49rpcz
+  linted: 4zruo5
+  text: api 已有的部件
 what-has-to-happen-for-each-pod/explorable1.results.0.text:
-  source: yu73rm
-  linted: n02wlf
-  text: '**ping 需要网线和地址，应答还需要路由**，这条路由指向网桥。'
+  source: nzosan
+  linted: m6drr3
+  text: 收到应答
+what-has-to-happen-for-each-pod/explorable1.results.1.text:
+  source: biaj8i
+  linted: 998r56
+  text: 应答没有路由
+what-has-to-happen-for-each-pod/explorable1.results.2.text:
+  source: r6poc3
+  linted: e72p4h
+  text: 没有 Pod 用这个地址
+what-has-to-happen-for-each-pod/explorable1.results.3.text:
+  source: vsas6o
+  linted: 90o41h
+  text: 停在网桥
 read-the-configuration:
-  source: iq50p1
-  linted: e4yr9m
+  source: f0kwsq
+  linted: 372j6t
   text: |-
     ## Pending：节点没有 CNI 配置
 
@@ -110,13 +108,9 @@ read-the-configuration:
 
     [[2]]
 
-    别被报错的措辞误导，并没有哪个插件出错。运行时只是不知道该调用谁，因为它在 `/etc/cni/net.d` 里找不到网络配置列表，即 **conflist**。
+    别被报错的措辞误导，并没有哪个插件出错。运行时只是不知道该调用谁，因为它在 `/etc/cni/net.d` 里找不到网络配置列表，即 **conflist**。那就来写一份：
 
     [[3]]
-
-    我们来写一份：
-
-    [[4]]
 
     每个 `type` 都指向一个现成的插件（000-54）。它们合起来满足 Pod 的三项需求：
 
@@ -126,34 +120,10 @@ read-the-configuration:
 
     运行时不用重启就能发现这个文件。文件名以数字开头，是因为 containerd 默认只使用按字母顺序排在最前的一份：
 
-    [[5]]
-read-the-configuration/explorable1.title:
-  source: i1xdzg
-  linted: lvqevs
-  text: Pending：没有配置，就分不到 Pod
-read-the-configuration/explorable1.caption:
-  source: v2dx8g
-  linted: q9y49z
-  text: conflist 告诉容器运行时该用哪些 CNI 插件给 Pod 接线。没有它，节点就不会就绪。
-read-the-configuration/explorable1.alt:
-  source: xhmiqx
-  linted: 3w3kob
-  text: 没有 conflist 时，worker-1 是 NotReady，web 处于 Pending。有了它，节点变为 Ready，但缺少插件 bridge，所以 web 处于 ContainerCreating。
-read-the-configuration/explorable1.pictures.0.steps.0.label:
-  source: txtbx4
-  linted: gyezed
-  text: 没有 conflist
-read-the-configuration/explorable1.pictures.0.steps.1.label:
-  source: m2k0sh
-  linted: dvgng5
-  text: 写入 conflist
-read-the-configuration/explorable1.results.0.text:
-  source: cui1m3
-  linted: zacgdd
-  text: '**只要有这个文件，节点就是 `Ready`**。文件里列出了给 Pod 接线的插件，但其中一个在节点上还不存在。'
+    [[4]]
 who-calls-whom:
-  source: kadu0p
-  linted: 2j67ig
+  source: q57f04
+  linted: nzqxjj
   text: |-
     ## ContainerCreating：插件的 ADD 失败
 
@@ -165,7 +135,7 @@ who-calls-whom:
 
     [[2]]
 
-    缺的是可执行文件 `bridge`。在真实节点上，应该从 CNI 项目的发布包安装它。这里只要把它放回原处，kubelet 下一次重试就会成功：
+    缺的是可执行文件 `bridge`。它来自 CNI 项目的发布包，不过这里只要把它放回原处，kubelet 下一次重试就会成功：
 
     [[3]]
 
@@ -197,8 +167,8 @@ who-calls-whom/explorable1.results.0.text:
   linted: h7a58j
   text: '**插件给 `web` 配齐网线、地址和路由**，容器才会启动。'
 between-nodes-routes-or-tunnels:
-  source: wetjxp
-  linted: c9obvw
+  source: tujolc
+  linted: 6pdun5
   text: |-
     ## 运行了，却不通：节点之间的路由
 
@@ -246,12 +216,12 @@ between-nodes-routes-or-tunnels/explorable1.results.0.text:
   linted: lvnzw0
   text: '**每个节点都要有通往对方 Pod 的路由**，否则数据包会发给路由器，然后被丢弃。'
 install-a-network-add-on-flannel:
-  source: j0o1gp
-  linted: as8q0u
+  source: xdhvf4
+  linted: okj1vz
   text: |-
     ## 交给网络插件：Flannel
 
-    节点一重启，这条路由就没了，下一个节点也还得照样修一遍。所以集群会安装**网络插件**（network plugin），由这套软件在每个节点上完成上述所有工作。Flannel 是最简单的网络插件之一。它通过 DaemonSet 在每个节点上运行一个 **Agent**（常驻进程），做的正是我们刚才做的事：
+    节点一重启，这条路由就没了，下一个节点也还得照样修一遍。所以集群会安装**网络插件**（network plugin），比如 Flannel。它通过 DaemonSet 在每个节点上运行一个 **Agent**（常驻进程），做的正是我们刚才做的事：
 
     1. 安装一份 conflist 和一个 CNI 插件，后者再调用 `bridge` 和 `host-local`。这两个插件必须事先装在节点上。
     2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
@@ -291,8 +261,8 @@ install-a-network-add-on-flannel/explorable1.results.0.text:
   linted: ilcg4z
   text: '**Flannel 连通了所有节点**。每个节点上都有 Agent 写入 conflist 并维护路由。'
 overlay:
-  source: yn1kl2
-  linted: r56oew
+  source: und8k6
+  linted: gnd00l
   text: |-
     ## 跨越路由器：VXLAN 覆盖网络
 
@@ -300,9 +270,9 @@ overlay:
 
     [[1]]
 
-    我们的路由行得通，是因为节点在同一条链路上。如果中间隔着路由器，它看到的是 Pod 的地址，就会像刚才那样丢弃数据包。**覆盖网络**（overlay）把数据包封装进另一个从节点发往节点的数据包，从而藏起 Pod 的地址。两种方式 Flannel 都支持：普通路由叫 `host-gw`，覆盖网络则使用 **VXLAN** 格式。
+    我们的路由行得通，是因为节点在同一条链路上。如果中间隔着路由器，带着 Pod 地址的数据包就会被它丢弃，所以**覆盖网络**（overlay）把数据包封装进另一个从节点发往节点的数据包。两种方式 Flannel 都支持：普通路由叫 `host-gw`，覆盖网络则使用 **VXLAN** 格式。
 
-    所以 Flannel 的路由通向隧道 `flannel.1`，封装就由它完成。`via` 后面是隧道的对端。这个地址不在节点的任何子网里，所以要用 `onlink` 让 Linux 破例接受它作为网关。
+    这条路由通向隧道 `flannel.1`，`via` 后面是隧道的对端。这个地址不在节点的任何子网里，所以要用 `onlink` 让 Linux 破例接受它作为网关。
 
     [[2]]
 
@@ -397,8 +367,8 @@ when-addresses-run-out/explorable1.results.1.text:
   linted: feamm2
   text: '**`DEL` 删除了文件**，所以 `web-3` 得到了同一个地址。'
 calico-and-cilium:
-  source: u157w9
-  linted: iklxj0
+  source: p6yrby
+  linted: fr9c8x
   text: |-
     ## 生产环境：Flannel、Calico 还是 Cilium
 
@@ -412,87 +382,11 @@ calico-and-cilium:
 
     陌生的节点上可能没有网桥，这时就看它 conflist 里的 `type`。`bridge` 只是[六个常用的 CNI 插件](./cni-plugins.mdx)之一（000-57）。比如 `macvlan` 就把 Pod 直接接到节点的物理网络上。
 
-    最后，在下图中试一试：我们接上的这些部件，少了任何一个会怎样？
-
-    [[2]]
-
     :::source
 
     课程笔记中的“容器网络接口”即 CNI，“网络插件”即 network plugin。笔记说用户必须自己开发插件（“用户需要……开发”，000-54），但这份规范其实是写给插件和运行时的作者的。笔记还说网络由 kubelet 配置（003-11）、地址由 `docker0` 分配（000-87），这充其量只符合 Docker 时代的集群。
 
     :::
-calico-and-cilium/explorable1.title:
-  source: 6jgc6f
-  linted: 61buq8
-  text: 把 Pod 接到节点上
-calico-and-cilium/explorable1.caption:
-  source: 3oj4ly
-  linted: dxralt
-  text: 把三个部件拖到各自的位置，直到 ping 收到应答。
-calico-and-cilium/explorable1.alt:
-  source: clhjo3
-  linted: fddk7q
-  text: 依次给 Pod 加上 veth pair、地址和默认路由，发给它的 ping 就会越走越远。
-calico-and-cilium/explorable1.controls.count.label:
-  source: gs85zb
-  linted: 00ca48
-  text: Pod 数
-calico-and-cilium/explorable1.controls.count.add:
-  source: wcithq
-  linted: elngws
-  text: 添加 Pod
-calico-and-cilium/explorable1.controls.from.label:
-  source: 53n3o8
-  linted: zwap48
-  text: 从哪里 ping web-<<count>>
-calico-and-cilium/explorable1.controls.from.options.1.label:
-  source: l5t7ih
-  linted: v8jsxc
-  text: api
-calico-and-cilium/explorable1.controls.route.label:
-  source: k50iyv
-  linted: eovj6b
-  text: worker-2 有通往这些 Pod 的路由
-calico-and-cilium/explorable1.controls.veth.label:
-  source: nsn69v
-  linted: 8wv1fv
-  text: 网线
-calico-and-cilium/explorable1.controls.address.label:
-  source: 0jctwf
-  linted: iqanc3
-  text: 地址
-calico-and-cilium/explorable1.controls.gateway.label:
-  source: qfg984
-  linted: kx1kmz
-  text: 默认路由
-calico-and-cilium/explorable1.results.0.text:
-  source: g0hcwt
-  linted: x8sdwr
-  text: '**Linux 拒绝添加默认路由**，因为 Pod 还没有地址，到不了网关。'
-calico-and-cilium/explorable1.results.1.text:
-  source: 9ayn2k
-  linted: 47rdkx
-  text: '**ping 不通**。`worker-2` 没有通往这些 Pod 的路由，所以把 ping 包发给了路由器。'
-calico-and-cilium/explorable1.results.2.text:
-  source: 71qr0w
-  linted: z9cplj
-  text: '**ping 包停在网桥上**，因为没有 veth pair 从网桥通往 Pod。'
-calico-and-cilium/explorable1.results.3.text:
-  source: n1y1ux
-  linted: lv38mz
-  text: '**Pod 插上了网线，但还没有地址**。'
-calico-and-cilium/explorable1.results.4.text:
-  source: reku9r
-  linted: 9gtcai
-  text: '**ping 包到了，应答却发不出去**。Pod 没有通往其他网络的路由。'
-calico-and-cilium/explorable1.results.5.text:
-  source: lsr8wq
-  linted: 95gxqe
-  text: '**网桥直接转发**，ping 包从一个 veth pair 进入另一个，不经过路由。'
-calico-and-cilium/explorable1.results.6.text:
-  source: 7nqjdl
-  linted: bc3d46
-  text: '**Pod 接通了**。应答沿默认路由返回。'
 troubleshooting:
   source: clf6li
   linted: 311bfh
@@ -525,10 +419,11 @@ summary:
 
     Pod 之间已经互通，但客户端访问的是 Service，而 Service 的地址不属于任何 Pod。[数据包的一生](./packet.mdx)会跟踪这样一次访问。
 further-reading:
-  source: jkbqvq
-  linted: frongw
+  source: 1x6yx2
+  linted: icr3gm
   text: |-
     ## 延伸阅读
 
+    - [把 Pod 接到节点上](/explore/connect-a-pod/)，每次装一个部件
     - [CNI 规范](https://www.cni.dev/docs/spec/)和[官方插件](https://www.cni.dev/plugins/current/)
     - [Flannel](https://github.com/flannel-io/flannel)、[Calico 的架构](https://docs.tigera.io/calico/latest/reference/architecture/overview)和 [Cilium 的路由模式](https://docs.cilium.io/en/stable/network/concepts/routing/)

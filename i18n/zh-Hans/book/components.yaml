@@ -42,14 +42,14 @@ meta.description:
   linted: rudig7
   text: 每个组件都做完了自己那一步，**Pod 就启动了**。
 follow-one-deployment:
-  source: te51f3
-  linted: k05elz
+  source: iuftfo
+  linted: zc7f8m
   text: |-
     ## 控制器管理器负责调谐
 
     容器的部署、扩缩容和修复，要靠所有组件共同完成（000-02、001-02、001-03）。那 kubectl 为什么还报告成功？因为它和其他客户端一样，只是向 **API 服务器**（API server）发了一个请求（000-08）。API 服务器校验你的 Deployment，存入名为 **etcd** 的数据库，随即回复（000-09）。这时还什么都没有运行。
 
-    剩下的事由其他组件完成，过程都记在事件里。我们创建一个 Deployment，再读一读这些事件。那几个长选项只是筛选事件、排序，并选出三列：
+    剩下的事由其他组件完成，过程都记在事件里。下面那几个长选项只是筛选事件、排序，并选出三列：
 
     [[1]]
 
@@ -136,34 +136,16 @@ the-control-plane-and-the-nodes/explorable1.results.1.text:
   linted: fv3t4m
   text: '**调度器恢复后接着做**。待办的工作都已保存，不必重新发送。'
 container-runtime:
-  source: 50xwdf
-  linted: zd2aj6
+  source: ia75a0
+  linted: 9uadrm
   text: |-
     ## 容器运行时与 crictl
 
-    到目前为止，组件都只是在写对象。那么容器由谁启动？每个节点上都有一个 **kubelet**，监听分给本节点的 Pod。它让**容器运行时**（container runtime，通常是 containerd）拉取镜像、启动容器（000-15、004-03）。
-
-    [[1]]
+    容器由谁启动？每个节点上都有一个 **kubelet**，监听分给本节点的 Pod。它让**容器运行时**（container runtime，通常是 containerd）拉取镜像、启动容器（000-15、004-03）。
 
     容器是节点上的进程，不是 API 服务器里的对象。要查看它，得登录那个节点，用 `crictl` 向运行时查询：
 
-    [[2]]
-container-runtime/explorable1.title:
-  source: w0ulkp
-  linted: toroe3
-  text: Pod 只由所在节点的 kubelet 处理
-container-runtime/explorable1.caption:
-  source: d4eks2
-  linted: z52yk6
-  text: 两个 kubelet 都监听 API 服务器，但各自只关注本节点的 Pod。
-container-runtime/explorable1.alt:
-  source: 1rjngg
-  linted: 2s8bt1
-  text: 分给 worker-2 的 Pod 从 API 服务器传到该节点的 kubelet，kubelet 再让 containerd 启动容器。
-container-runtime/explorable1.results.0.text:
-  source: 4c1eho
-  linted: o3wr9d
-  text: '**containerd 在 `<<node>>` 上运行容器**。在这一步之前，Pod 只是一个对象。'
+    [[1]]
 scheduler:
   source: 6p0pvu
   linted: c67bzz
@@ -241,32 +223,14 @@ kubelet/explorable1.results.0.text:
   linted: mpvkm0
   text: '**Pod 还在运行，`worker-2` 却被判定为故障**，因为上一次心跳已是一分钟前。'
 kube-proxy:
-  source: ibjqvd
-  linted: c3t3lb
+  source: ga63kc
+  linted: j76a0q
   text: |-
     ## kube-proxy 为 Service 写入规则
 
-    请求怎么找到这个 Pod？每个节点上的 **kube-proxy** 都监听 Service 及其 EndpointSlice，把它们转换成 Linux 内核中的转发规则（000-06、001-11、004-04）。
+    请求怎么找到这个 Pod？每个节点上的 **kube-proxy** 都监听 Service 及其 EndpointSlice，把它们转换成 Linux 内核中的转发规则（000-06、001-11、004-04）。[执行规则](./packet.mdx#dnat)的是内核，所以 kube-proxy 虽然名叫代理，请求却并不经过它。
 
-    [[1]]
-
-    执行规则的是内核，所以 kube-proxy 虽然名叫代理，请求却并不经过它。在[默认模式](./kube-proxy.mdx#choosing-a-mode)下，到节点上运行 `iptables-save` 可以打印这些规则，每个就绪 Pod 的地址都对应一条 `DNAT` 规则。
-kube-proxy/explorable1.title:
-  source: wyfjlz
-  linted: 6fnhfg
-  text: 每个 kube-proxy 都添加一条规则
-kube-proxy/explorable1.caption:
-  source: 4hqpw7
-  linted: inj9iv
-  text: 每条绿色通道是一条规则，把用户引向一个 Pod。看看新 Pod 何时有了自己的规则。
-kube-proxy/explorable1.alt:
-  source: fmkhso
-  linted: k05vod
-  text: kubelet 报告 Pod 已就绪，控制器把它列入 EndpointSlice。两个 kube-proxy 各添加一条规则，请求开始到达这个 Pod。
-kube-proxy/explorable1.results.0.text:
-  source: th0idq
-  linted: n9i34a
-  text: '**<<serving>> 个 Pod 都收到了请求**，因为规则里有了新 Pod。请求不经过任何组件。'
+    在[默认模式](./kube-proxy.mdx#choosing-a-mode)下，到节点上运行 `iptables-save` 可以打印这些规则，每个就绪 Pod 的地址都对应一条 `DNAT` 规则。
 add-ons:
   source: ss0l8j
   linted: watg8n
@@ -281,8 +245,8 @@ add-ons:
 
     [[2]]
 what-happens-when-a-component-stops:
-  source: utrabe
-  linted: f8smqs
+  source: dai9dm
+  linted: 2w77wa
   text: |-
     ## 控制平面由静态 Pod 启动
 
@@ -298,7 +262,7 @@ what-happens-when-a-component-stops:
 
     [[3]]
 
-    Deployment 要求两个 Pod，却没有控制器来创建第二个。把文件放回去，这个 Pod 就会启动，不用你再提交一次：
+    没有控制器来创建第二个 Pod。把文件放回去，这个 Pod 就会启动，不用你再提交一次：
 
     [[4]]
 what-happens-when-a-component-stops/explorable1.title:
@@ -326,12 +290,12 @@ what-happens-when-a-component-stops/explorable1.results.1.text:
   linted: jlurj5
   text: '**文件放回后，控制器管理器重新启动**，并创建了 Pod。'
 find-the-missing-step:
-  source: nr8bkc
-  linted: zayhkw
+  source: gbr11d
+  linted: 5ouiwz
   text: |-
     ## 排查卡住的变更
 
-    刚才我们知道停掉的是哪个组件，可在工作中该怎么找？组件完成不了自己那一步时，通常会在事件里说明原因，已经停止的组件却什么也不会说。所以要顺着变更查下去，找到已完成的最后一步：
+    在工作中，怎么知道是哪个组件停了？组件完成不了自己那一步时，通常会在事件里说明原因，已经停止的组件却什么也不会说。所以要顺着变更（下图的蓝线）查下去，找到最先缺失的那一步。第一个问题用 `kubectl get deployments` 就能回答，其余的看 `kubectl get pods -o wide`。
 
     [[1]]
 
@@ -342,49 +306,45 @@ find-the-missing-step/explorable1.title:
   source: dda57a
   linted: 5gkqyu
   text: 卡在哪一步，就怀疑哪个组件
-find-the-missing-step/explorable1.caption:
-  source: 1vvjus
-  linted: fcarc9
-  text: 图下方的几个问题，第一个用 `kubectl get deployments` 查，其余的用 `kubectl get pods -o wide`。
 find-the-missing-step/explorable1.alt:
-  source: xmc7j8
-  linted: r8cexg
-  text: 没有控制器管理器，变更能保存，但不会创建 Pod。没有调度器，Pod 分不到节点。没有 kubelet，Pod 能分到节点，但不会运行。
-find-the-missing-step/explorable1.controls.stopped.label:
-  source: gmwgja
-  linted: zouea3
-  text: 已停止
-find-the-missing-step/explorable1.controls.stopped.options.1.label:
-  source: jatssn
-  linted: pbcttd
-  text: 调度器
-find-the-missing-step/explorable1.controls.stopped.options.2.label:
-  source: qt6kr9
-  linted: k3n7yb
-  text: 控制器管理器
+  source: hgpqt6
+  linted: 1kkkhl
+  text: Deployment 从 API 服务器依次经过 etcd、控制器管理器、调度器和 kubelet，遇到停止的组件就走不下去了。没有 etcd，kubectl 会报错。没有控制器管理器，就没有 Pod。没有调度器，Pod 分不到节点。没有 kubelet，Pod 能分到节点，但不会运行。
+find-the-missing-step/explorable1.controls.steps.label:
+  source: w2zhen
+  linted: q9uobk
+  text: 中断前完成的步骤
 find-the-missing-step/explorable1.results.0.text:
-  source: 99yp53
-  linted: p62l1e
-  text: '**Pod 分到了节点，却没有运行**，所以该怀疑那个节点的 kubelet。'
+  source: dsbaym
+  linted: mby5gh
+  text: 什么都没保存
 find-the-missing-step/explorable1.results.1.text:
-  source: gfffob
-  linted: ie8lap
-  text: '**Pod 已创建，却没分到节点**，所以该怀疑调度器。'
+  source: n4p434
+  linted: xf9t27
+  text: 已保存，但没有 Pod
 find-the-missing-step/explorable1.results.2.text:
-  source: eodlnt
-  linted: pw0ggz
-  text: '**变更已经保存，却没有 Pod**，所以该怀疑控制器管理器。'
+  source: redgvs
+  linted: cl5uds
+  text: Pod 没分到节点
+find-the-missing-step/explorable1.results.3.text:
+  source: s8ckhx
+  linted: f2tm4d
+  text: 分到了节点，但没运行
+find-the-missing-step/explorable1.results.4.text:
+  source: u3uoac
+  linted: 433fg6
+  text: Pod 已运行
 what-keeps-working:
-  source: swvtm8
-  linted: otysmj
+  source: zm7rb3
+  linted: r43ugt
   text: |-
     ## 控制平面宕机之后
 
-    某个组件停止后，用户也会受影响吗？逐个试一试，留意图底部用户的请求。
+    某个组件停止后，用户也会受影响吗？图的底部是用户的请求，其中每条绿色路径都是 kube-proxy 的一条规则。
 
     [[1]]
 
-    最严峻的情况是作为枢纽的 API 服务器停了，所以只能在练习用的集群里尝试。我们先给 `web` 开一个节点端口，以便像用户那样访问，然后停掉 API 服务器：
+    在练习用的集群里，我们先给 `web` 开一个节点端口，以便像用户那样访问，然后停掉 API 服务器：
 
     [[2]]
 

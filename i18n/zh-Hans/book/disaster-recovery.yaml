@@ -56,18 +56,20 @@ meta.description:
   linted: il8zkl
   text: '**仍然可以写入**。无论失去哪个中心，都还有三个成员。'
 place-the-etcd-members:
-  source: x1iyvi
-  linted: 9s7nwx
+  source: m039tu
+  linted: p1wue5
   text: |-
     ## 火灾：两座城市，三个数据中心
 
-    火灾之后没有了多数派，因为只有两个中心时，总有一个占了至少一半的 etcd 成员。所以还需要第三个中心，而洪水或地震可能毁掉整座城市，它就得建在远处。这种布局叫作**两地三中心**：一个生产中心、一个同城灾备中心和一个异地灾备中心（000-18）。
+    只有两个中心时，总有一个占了至少一半的 etcd 成员，所以还需要第三个。洪水可能毁掉整座城市，因此它得建在远处。这种布局叫作**两地三中心**：一个生产中心、一个同城灾备中心和一个异地灾备中心（000-18）。
 
     为什么不让每个中心都彼此远离？因为距离越远，延迟越高，而写入要等副本确认。
 
     [[1]]
 
     在同一座城市里，写入等得起副本的确认，数据也就不会丢，这叫**同步复制**（synchronous replication）。城市之间则要等几十毫秒，而且链路一断，所有写入都会卡住。所以异地的副本通常是**异步**（asynchronous）的：每次写入，它都稍晚一些才收到。
+
+    [[2]]
 
     :::source
 
@@ -122,11 +124,51 @@ place-the-etcd-members/explorable1.results.1.text:
   source: 3q0xgz
   linted: mwtzuy
   text: '**<<waitMillis>> 毫秒后才得到确认**，因为现在要算上异地成员才够多数派。'
+place-the-etcd-members/figure1.caption:
+  source: igjyyc
+  linted: jrjpit
+  text: 同城灾备中心防的是一栋楼遭灾，异地灾备中心防的是整座城市遭灾。
+place-the-etcd-members/figure1.alt:
+  source: q5ltpu
+  linted: p3yy3w
+  text: 生产中心把数据同步复制到同城的灾备中心，异步复制到另一座城市的灾备中心。
+place-the-etcd-members/figure1.boxes.production.label:
+  source: td1tmr
+  linted: p3k0bp
+  text: 中心 1
+place-the-etcd-members/figure1.boxes.production.note:
+  source: dudx6t
+  linted: 5e8r01
+  text: 生产，城市 A
+place-the-etcd-members/figure1.boxes.near.label:
+  source: od16o5
+  linted: 6m37ew
+  text: 中心 2
+place-the-etcd-members/figure1.boxes.near.note:
+  source: 0tevxp
+  linted: zb3ibh
+  text: 灾备，城市 A
+place-the-etcd-members/figure1.boxes.far.label:
+  source: vhm91t
+  linted: 4fewr0
+  text: 中心 3
+place-the-etcd-members/figure1.boxes.far.note:
+  source: t49fza
+  linted: p352w0
+  text: 灾备，城市 B
+place-the-etcd-members/figure1.arrows.0.label:
+  source: czbvc9
+  linted: l80o76
+  text: 同步
+place-the-etcd-members/figure1.arrows.1.label:
+  source: nx5ae0
+  linted: pl5vf7
+  text: 异步
 stretched-cluster:
-  source: soeux5
-  linted: jp5hgd
+  source: vnq9ce
+  linted: uq3ufe
   text: |-
-    ### 一个集群，横跨三个中心
+    ### 跨站点集群横跨三个中心
 
     Kubernetes 没有表示数据中心的对象，只能看到节点的可用区标签（000-19）。不过，一个**跨站点集群**（stretched cluster）可以在三个中心都有节点。任何一个中心起火，它都无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个中心](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能[构成多数派](./etcd.mdx#members-and-sites)。只有同城的一个中心宕机（000-24），或者异地成员当上了领导者，写入才要跑这一趟远路。
 fail-over-to-another-city:
@@ -213,10 +255,10 @@ fail-over-to-another-city/explorable1.results.3.text:
   linted: 8yex0z
   text: '**失去了多数派**。无论怎样分配成员，多数派总在某一个城市，一旦失去这个城市，所有写入都会停止。'
 failover:
-  source: tt8kk9
-  linted: vt6iy2
+  source: gunsqu
+  linted: w8h3bb
   text: |-
-    ### 故障转移：隔离、提升、切换
+    ### 故障转移与脑裂：隔离、提升、切换
 
     失去城市 A 之后，你把从库变成主库，这叫作**故障转移**（failover）。可如果洪水退去，城市 A 又恢复了供电呢？
 
@@ -236,13 +278,13 @@ failover/explorable1.title:
   linted: pwzd75
   text: 城市 A 恢复了
 failover/explorable1.caption:
-  source: oggmbz
-  linted: qann4j
-  text: 每个横条表示一座城市的数据库担任的角色。再试试强制隔离旧主库。
+  source: xi0qiq
+  linted: hz11fy
+  text: 留意每个订单存进了哪个数据库，再试试强制隔离旧主库。
 failover/explorable1.alt:
-  source: kjz7ht
-  linted: x9kr9x
-  text: 城市 A 发生故障，城市 B 的从库提升为主库。城市 A 恢复供电后，两个数据库都是主库，除非事先强制隔离了旧主库。
+  source: l7f2rh
+  linted: fja3t6
+  text: 城市 A 发生故障，城市 B 的从库提升为主库。除非事先强制隔离了旧主库，否则城市 A 恢复供电后，两个数据库都是主库，各自存下对方没有的订单。
 failover/explorable1.controls.fenced.label:
   source: vfomvj
   linted: sd6uzp
@@ -283,17 +325,37 @@ failover/explorable1.pictures.0.bars.3.label:
   source: djcf0m
   linted: yjfi26
   text: 从库
+failover/explorable1.pictures.0.bars.4.label:
+  source: i2jbid
+  linted: vul2jz
+  text: 订单 1
+failover/explorable1.pictures.0.bars.5.label:
+  source: eop2y9
+  linted: 3r9fpj
+  text: 订单 2
+failover/explorable1.pictures.0.bars.6.label:
+  source: 3doe51
+  linted: etp5x0
+  text: 订单 3
+failover/explorable1.pictures.0.bars.7.label:
+  source: 3doe51
+  linted: etp5x0
+  text: 订单 3
+failover/explorable1.pictures.0.bars.8.label:
+  source: m6ugov
+  linted: 85iebf
+  text: 订单 4
 failover/explorable1.results.0.text:
-  source: 6b7fa2
-  linted: 24pr0k
-  text: '**两个数据库都在接受订单**，而且都缺少对方的订单。'
+  source: fhil8r
+  linted: vgr753
+  text: '**两个数据库不一致了**。城市 A 有订单 <<first>>，城市 B 有订单 <<second>>。'
 failover/explorable1.results.1.text:
-  source: t0u7po
-  linted: eacs89
-  text: '**只有一个主库**。在你把城市 A 的数据库改成从库之前，那边一直保持关闭。'
+  source: 4a88hb
+  linted: 8d5my9
+  text: '**唯一的主库存有全部订单：<<second>>**。在你把城市 A 的数据库改成从库之前，那边一直保持关闭。'
 restore-a-backup:
-  source: xxrpnd
-  linted: z8nvb0
+  source: 2hi8vl
+  linted: wo9uiz
   text: |-
     ## 出错的脚本：备份
 
@@ -301,7 +363,7 @@ restore-a-backup:
 
     [[1]]
 
-    恢复不是撤销按钮，它会让一切都退回去，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](disaster-recovery.mdx#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
+    恢复会让一切都退回去，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](disaster-recovery.mdx#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
 restore-a-backup/explorable1.title:
   source: rp275l
   linted: qse41b
@@ -363,12 +425,18 @@ restore-a-backup/explorable1.results.0.text:
   linted: oqlaon
   text: '**`prices` 回来了，`offers` 却丢了**，快照之后的其他改动也都一样。'
 rpo-and-rto:
-  source: neqeax
-  linted: 2wl3tw
+  source: l4ivhy
+  linted: lmes74
   text: |-
     ## RPO 与 RTO：每场灾难的代价
 
-    预案扛过了三场灾难，但它够不够好？要看两个指标。**RPO**（恢复点目标）是指最多允许丢失最近多长时间的数据，**RTO**（恢复时间目标）是指允许服务中断多久。
+    这份预案够不够好？要看两个指标。**RPO**（恢复点目标）是指最多允许丢失最近多长时间的数据，**RTO**（恢复时间目标）是指允许服务中断多久。
+
+    以洪水为例，假设从库落后一分钟，故障转移的每一步用两分钟，DNS 响应缓存五分钟：
+
+    [[1]]
+
+    想做得更好，就要减小复制延迟，把这些步骤自动化，并调低 TTL。
 
     | 灾难 | 防线 | 丢失的数据（RPO） | 中断时间（RTO） |
     | --- | --- | --- | --- |
@@ -376,10 +444,54 @@ rpo-and-rto:
     | 洪水 | 第二个集群 | 从库落后的部分 | 三个步骤，再加上 DNS 的 TTL |
     | 出错的脚本 | 备份 | 上次备份之后的全部数据 | 恢复所需的时间 |
 
-    假设从库落后一分钟，故障转移的每一步用两分钟，客户端把旧的 DNS 响应缓存五分钟。那么一场洪水的代价就是丢失一分钟的订单，服务中断十一分钟。想做得更好，就要减小复制延迟，把这些步骤自动化，并调低 TTL。但表中哪一行都代替不了另一行，所以三个中心、两个集群和一份备份，一样都不能少。
+    表中哪一行都代替不了另一行，所以三个中心、两个集群和一份备份，一样都不能少。
+rpo-and-rto/figure1.caption:
+  source: 343rjs
+  linted: wo9532
+  text: 数据丢失从灾难发生时往前算，这里是 1 分钟。服务中断往后算，共 6 + 5 = 11 分钟。
+rpo-and-rto/figure1.alt:
+  source: 820q1m
+  linted: 2jefby
+  text: 灾难发生在第 1 分钟，此前一分钟内的写入丢失。强制隔离、提升和切换到第 7 分钟完成，缓存的 DNS 响应则持续到第 12 分钟。
+rpo-and-rto/figure1.unit:
+  source: ximrdm
+  linted: wuvgzs
+  text: 分钟
+rpo-and-rto/figure1.rows.0.label:
+  source: oq6inc
+  linted: 9p6eng
+  text: 事件
+rpo-and-rto/figure1.rows.0.marks.0.step:
+  source: 1w91qo
+  linted: 5ytiff
+  text: 整个城市发生故障，最后一分钟的写入还没来得及复制。
+rpo-and-rto/figure1.rows.0.marks.1.step:
+  source: dvn5qu
+  linted: 6am354
+  text: 域名指向另一个城市。
+rpo-and-rto/figure1.rows.0.marks.2.step:
+  source: wui6yk
+  linted: eq3v0o
+  text: 最后一份缓存的响应过期。
+rpo-and-rto/figure1.rows.1.label:
+  source: nmmrbg
+  linted: s9mn5o
+  text: 数据丢失（RPO）
+rpo-and-rto/figure1.rows.1.spans.0.label:
+  source: ejscdh
+  linted: 57oytq
+  text: 延迟
+rpo-and-rto/figure1.rows.2.label:
+  source: u0kcld
+  linted: mj1jrr
+  text: 服务中断（RTO）
+rpo-and-rto/figure1.rows.2.spans.0.label:
+  source: qk2jy5
+  linted: q1dqxv
+  text: 三个步骤
 back-up:
-  source: fl9gn6
-  linted: 4gbytz
+  source: 1fjh40
+  linted: 8ya19a
   text: |-
     ## 生产环境：备份 etcd
 
@@ -389,8 +501,8 @@ back-up:
 
     归档文件中有各个 CA 的密钥，没有它们，恢复出来的集群连自己的节点都不认。两个文件都要复制到这台机器之外，像 root 密码一样妥善保管，每次升级后还要重新生成。两者都不包含卷里的数据。如果[加密了 Secret](./secrets.mdx#in-etcd)，加密密钥要放在 `/etc/kubernetes` 之外，并备份到别处。
 restore:
-  source: cpdztg
-  linted: t65642
+  source: wa8t9g
+  linted: lgbj0h
   text: |-
     ## 生产环境：恢复 etcd
 
@@ -402,7 +514,7 @@ restore:
 
     [[2]]
 
-    第 3 步和第 4 步要用到 etcd 发布包中的 `etcdutl`：
+    第 3 步要用到 etcd 发布包中的 `etcdutl`。要恢复到原来的路径，因为下次升级会让 etcd 重新指向那里。这一步成功了才能执行第 4 步，否则 etcd 启动后会是空的：
 
     [[3]]
 
@@ -414,61 +526,77 @@ restore:
 
     [[5]]
 restore/figure1.caption:
-  source: tiy3m2
-  linted: 2p7133
-  text: 趁 etcd 和 API 服务器停止时更换数据目录。
+  source: kbs5lk
+  linted: poahv1
+  text: 趁 etcd 和 API 服务器停止时，更换 etcd 的数据目录。
 restore/figure1.alt:
-  source: mme5vt
-  linted: sdtc8a
-  text: 把 etcd 和 API 服务器的清单移到 /root。挪开数据目录，用快照生成新的目录，再把清单移回去。
-restore/figure1.boxes.running.label:
-  source: j4uegq
-  linted: akgkel
-  text: manifests/
-restore/figure1.boxes.running.note:
-  source: 5dgpij
-  linted: wuhj6t
-  text: 两者都运行
-restore/figure1.boxes.parked.note:
-  source: oq9xzv
-  linted: ioyv6d
-  text: 两者都停止
-restore/figure1.boxes.started.label:
-  source: j4uegq
-  linted: akgkel
-  text: manifests/
-restore/figure1.boxes.started.note:
-  source: 5dgpij
-  linted: wuhj6t
-  text: 两者都运行
-restore/figure1.boxes.old.note:
-  source: kpn6gy
-  linted: cl58j0
-  text: 误删后的数据
-restore/figure1.boxes.data.note:
-  source: 2yia0m
-  linted: 2l00zk
-  text: etcd 的数据
-restore/figure1.boxes.snapshot.note:
-  source: ww1l6q
-  linted: 3wjjm5
-  text: 快照
-restore/figure1.arrows.0.step:
-  source: 9axnp1
-  linted: 8pfgoi
-  text: 移走 etcd 和 API 服务器的清单，让 kubelet 停掉两者。
-restore/figure1.arrows.1.step:
-  source: phpbzw
-  linted: 8zam9b
-  text: 把旧的数据目录挪开。
-restore/figure1.arrows.2.step:
-  source: y0wx86
-  linted: jatd8d
-  text: 把快照恢复到原来的路径。换用别的路径只能管一时，下一次升级又会让 etcd 指回旧数据。
-restore/figure1.arrows.3.step:
-  source: zctpx2
-  linted: bp98sc
-  text: 恢复成功后才能把清单移回去，否则 etcd 会以空数据启动。
+  source: 6hwe6a
+  linted: kw3pmu
+  text: 先停止 etcd 和 API 服务器，再挪开数据目录，用快照生成新的目录，最后重新启动两者。
+restore/figure1.rows.0.label:
+  source: 663zg0
+  linted: lqwbpe
+  text: 1. 移走两份清单
+restore/figure1.rows.0.fields.0.label:
+  source: p0tilt
+  linted: 4q61ef
+  text: etcd 和 API 服务器
+restore/figure1.rows.0.fields.0.note:
+  source: 41fk2g
+  linted: vff8ny
+  text: 已停止
+restore/figure1.rows.0.fields.1.note:
+  source: zm9nwy
+  linted: d2zzen
+  text: 含误操作
+restore/figure1.rows.1.label:
+  source: 5djimw
+  linted: dj1ot7
+  text: 2. 挪开旧数据
+restore/figure1.rows.1.fields.0.label:
+  source: p0tilt
+  linted: 4q61ef
+  text: etcd 和 API 服务器
+restore/figure1.rows.1.fields.0.note:
+  source: 41fk2g
+  linted: vff8ny
+  text: 已停止
+restore/figure1.rows.1.fields.1.note:
+  source: 3yl73p
+  linted: 3xz7l6
+  text: 不存在
+restore/figure1.rows.2.label:
+  source: d8nda1
+  linted: zfxhoh
+  text: 3. 恢复快照
+restore/figure1.rows.2.fields.0.label:
+  source: p0tilt
+  linted: 4q61ef
+  text: etcd 和 API 服务器
+restore/figure1.rows.2.fields.0.note:
+  source: 41fk2g
+  linted: vff8ny
+  text: 已停止
+restore/figure1.rows.2.fields.1.note:
+  source: mc2u23
+  linted: ghtxqr
+  text: 与快照一致
+restore/figure1.rows.3.label:
+  source: z1bknp
+  linted: ihhk69
+  text: 4. 移回清单
+restore/figure1.rows.3.fields.0.label:
+  source: p0tilt
+  linted: 4q61ef
+  text: etcd 和 API 服务器
+restore/figure1.rows.3.fields.0.note:
+  source: f5d2hi
+  linted: dovz4z
+  text: 运行中
+restore/figure1.rows.3.fields.1.note:
+  source: mc2u23
+  linted: ghtxqr
+  text: 与快照一致
 troubleshooting:
   source: 3eg508
   linted: czkq80

@@ -55,8 +55,8 @@ look-inside-etcd:
 
     :::
 members-and-quorum:
-  source: 6ifwy0
-  linted: yfvqso
+  source: nqmuas
+  linted: esa3fa
   text: |-
     ## 多数派：保存几份才算够？
 
@@ -64,37 +64,33 @@ members-and-quorum:
 
     只存一份又太少，因为机器一坏，这份数据可能就没了。更糟的是，如果网线断了，成员分成两组，两组都会接受写入，数据很快就对不上了。
 
-    所以 etcd 等的是**多数派**（quorum），即全部成员中的过半数（004-26），因为过半的最多只有一组。构成多数派所需的成员数叫作法定人数。三个成员中，任意两个就够了：
+    所以 etcd 等的是**多数派**（quorum），即全部成员中的过半数（004-26），因为过半的最多只有一组。构成多数派所需的成员数叫作法定人数。下图中，六个成员原本都记着 5 把茶壶，后来网络断开，客户端向两侧各写入了一次。
 
     [[1]]
+
+    刚好一半还不够，所以从正中间断开，两侧就都不能写入。我们自己的三个成员中，任意两个就能构成多数派。
+
+    [[2]]
 members-and-quorum/explorable1.title:
-  source: 2rceqd
-  linted: efnbdu
-  text: 写入要等多数派
-members-and-quorum/explorable1.caption:
-  source: 3ac2d6
-  linted: ebvmrk
-  text: 绿点是成员的回复。领导者得知数据已有两份，就确认写入。
+  source: jduoh3
+  linted: ewki8x
+  text: 成员过半的一侧才能写入
 members-and-quorum/explorable1.alt:
-  source: 6erw01
-  linted: 6oo96r
-  text: 发给 etcd-3 的数据还在路上，领导者就确认了写入。两条链路都慢时，客户端此刻还在等待。
-members-and-quorum/explorable1.controls.slow.label:
-  source: cbxpnm
-  linted: z7l221
-  text: 慢链路通往
-members-and-quorum/explorable1.controls.slow.options.1.label:
-  source: 902eif
-  linted: 6s8fmg
-  text: 两个成员
+  source: xs73zr
+  linted: xtvget
+  text: 网络断开，六个成员分成两侧。左侧四个确认了写入；发给另外两个的写入超时，它们仍保留旧值。两侧各有三个时，两次写入都会超时。
+members-and-quorum/explorable1.controls.left.label:
+  source: ms2g8l
+  linted: 5dw59a
+  text: 断开处左侧的成员数
 members-and-quorum/explorable1.results.0.text:
-  source: fa2j2y
-  linted: zv1uld
-  text: '**三个成员中有两个存下，写入就得到确认**，因为已经构成多数派。`etcd-3` 稍后会跟上。'
+  source: 6yjhe5
+  linted: cg4qb1
+  text: 已确认
 members-and-quorum/explorable1.results.1.text:
-  source: s1nhm2
-  linted: 7w773a
-  text: '**客户端还在等待**，因为只有领导者自己那一份，构不成多数派。'
+  source: 3qzm8v
+  linted: hcaq3j
+  text: 超时
 electing-a-new-leader:
   source: sqdp0e
   linted: 6air0a
@@ -172,12 +168,12 @@ how-members-agree-raft/explorable1.results.1.text:
   linted: 98qkkw
   text: '**`<<leader>>` 当选**，并把已确认的写入复制给 `etcd-3`。'
 network-partitions:
-  source: vj3v9d
-  linted: n4mr1d
+  source: a994vj
+  linted: km1bgz
   text: |-
     ## 网络分区：超时意味着什么
 
-    不是每次写入都能提交。发生**网络分区**（network partition）时，成员都还在运行，却联系不上彼此。被隔离的领导者在察觉之前，仍会把你的写入记进日志，然后等待永远不会到来的回复。与此同时，其他成员会选出新领导者，你的写入随后会被新领导者的日志覆盖：
+    成员都还在运行，彼此之间的网络却断了，这叫**网络分区**（network partition）。被隔离的领导者在察觉之前，仍会把你的写入记进日志，然后等待永远不会到来的回复。与此同时，其他成员会选出新领导者，你的写入随后会被新领导者的日志覆盖：
 
     [[1]]
 
@@ -215,54 +211,20 @@ network-partitions/explorable1.results.1.text:
   linted: c8vwfh
   text: '**写入超时，却已经提交**。其他成员都存下了它，丢的只是回复。'
 when-quorum-is-lost:
-  source: vod8j5
-  linted: afirqj
+  source: hbf6ph
+  linted: ryge8o
   text: |-
     ## 线性一致读：失去多数派之后
 
-    落单的成员不能写入，那还能读吗？在这个练习用的集群里停掉另外两个，试试看：
+    落单的成员还能处理读请求吗？在这个练习用的集群里停掉另外两个：
 
     [[1]]
 
-    这个成员无从知道另外两个是否已经改了数量。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
-
-    [[2]]
+    在这个成员看来，自己完全可能处在[网络断开后成员较少的一侧](#members-and-quorum)，记着的数量已经过时。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
 
     失去多数派期间，[运行中的 Pod 照常提供服务](./components.mdx#what-keeps-working)，数据也没有丢。重新启动那两个成员，etcd 就会自行恢复：
 
-    [[3]]
-when-quorum-is-lost/explorable1.title:
-  source: 0izbb8
-  linted: trlojp
-  text: 落单成员的数据可能已经过时
-when-quorum-is-lost/explorable1.caption:
-  source: 1il7hu
-  linted: ynudet
-  text: 写入 0 时 `etcd-1` 没有收到。两种读取中，只有线性一致读会向多数派核实。
-when-quorum-is-lost/explorable1.alt:
-  source: 5pvjsd
-  linted: xexrug
-  text: 多数派存的是 0，etcd-1 存的还是 5。对 etcd-1 做线性一致读会超时，串行读则返回过时的 5。
-when-quorum-is-lost/explorable1.controls.consistency.label:
-  source: pcyo37
-  linted: iv5012
-  text: 读取方式
-when-quorum-is-lost/explorable1.controls.consistency.options.0.label:
-  source: cknbwq
-  linted: nqdn2i
-  text: 线性一致读
-when-quorum-is-lost/explorable1.controls.consistency.options.1.label:
-  source: 81sd8b
-  linted: jsget1
-  text: 串行读
-when-quorum-is-lost/explorable1.results.0.text:
-  source: qt4ctx
-  linted: j5o6b7
-  text: '**读取超时**。`etcd-1` 无法向多数派核实自己的数据，所以不给出结果。'
-when-quorum-is-lost/explorable1.results.1.text:
-  source: vczlmu
-  linted: ahbjuk
-  text: '**读到五把茶壶，实际上一把也没有了**。这次读取没有向多数派核实。'
+    [[2]]
 lost-updates:
   source: mxlgcs
   linted: vexetf
@@ -352,55 +314,14 @@ concurrent-writes-and-resourceversion/explorable1.results.1.text:
   linted: ls82vf
   text: '**重试成功，数量也对了**，因为 Ann 先读到了 Bob 写入的值。'
 members-and-sites:
-  source: 395m5o
-  linted: dljh4u
+  source: 6xqjew
+  linted: m9dkbt
   text: |-
     ## 成员与站点：要几个，放在哪？
 
-    成员越多，etcd 就越安全吗？成员数为偶数时，能容忍的故障并不比少一个成员时更多，所以集群通常有三个或五个成员：
+    成员数为偶数时，能容忍的故障并不比少一个成员时更多：四个成员和三个一样，都只能容忍一个故障。所以集群通常有三个成员，或者用五个来容忍两个故障。
 
-    | 成员数 | 法定人数 | 可容忍的故障数 |
-    | --- | --- | --- |
-    | 2 | 2 | 0 |
-    | 3 | 2 | 1 |
-    | 4 | 3 | 1 |
-    | 5 | 3 | 2 |
-
-    成员放在哪里同样重要。一次停电会让整个站点宕机，这时别处的成员必须仍能构成多数派。两个站点是不够的：失去成员较多的那个，就失去了多数派；两边一样多时，失去哪个都不行。
-
-    [[1]]
-members-and-sites/explorable1.title:
-  source: hl2qbz
-  linted: 3i91p3
-  text: 失去任何一个站点，多数派都得还在
-members-and-sites/explorable1.caption:
-  source: a55dj0
-  linted: 6ac2yt
-  text: 站点 `east` 停电，随后客户端写入。
-members-and-sites/explorable1.alt:
-  source: ku2qii
-  linted: ryj48i
-  text: 三个成员中有两个在 east 时，只剩下一个，写入超时。三个站点各放一个成员时，还剩两个，写入得到确认。
-members-and-sites/explorable1.controls.spread.label:
-  source: xbym3u
-  linted: ni3k48
-  text: 成员分布在
-members-and-sites/explorable1.controls.spread.options.0.label:
-  source: j2g6kw
-  linted: raxue5
-  text: 两个站点
-members-and-sites/explorable1.controls.spread.options.1.label:
-  source: ikm8rl
-  linted: 8b59hb
-  text: 三个站点
-members-and-sites/explorable1.results.0.text:
-  source: uup17w
-  linted: 0omifb
-  text: '**写入超时**，因为多数派集中在一个站点。'
-members-and-sites/explorable1.results.1.text:
-  source: cg9o8u
-  linted: mzn982
-  text: '**写入得到确认**，因为另外两个站点的成员仍能构成多数派。'
+    整个站点断电时，剩下的成员也必须能构成多数派。这就需要[三个站点](./disaster-recovery.mdx#place-the-etcd-members)，因为只有两个站点时，总有一个占了至少一半的成员。
 replace-a-member:
   source: 0pvpb2
   linted: h8ru5g
@@ -419,69 +340,33 @@ replace-a-member:
 
     :::
 snapshot-and-restore:
-  source: 6m8bm4
-  linted: gxz6et
+  source: ep6lvi
+  linted: adbdf5
   text: |-
     ## 快照：每一份数据都错了怎么办
 
-    误删除和其他写入一样，都会被 Raft 如实复制。要应对误操作，以及永久失去多数派的情况，就需要**快照**（snapshot）：一个文件，保存着 etcd 在某个修订号时的全部数据，从一个运行中的成员上获取即可。
+    误删除和其他写入一样，都会被 Raft 如实复制。要应对误操作，以及永久失去多数派的情况，就需要**快照**（snapshot）：一个文件，保存着 etcd 在某个修订号时的全部数据，从一个运行中的成员上获取即可。保存一份快照，再删除这个 ConfigMap：
 
     [[1]]
-
-    保存一份快照，再删除这个 ConfigMap：
-
-    [[2]]
 
     文件里有你的 Secret，所以要妥善保管，并放到另一台机器上。卷需要另行备份。
 
     运行中的 etcd 无法加载快照，要用 `etcdutl` 把它还原成新的**数据目录**（data directory），成员再从这个目录启动：
 
-    [[3]]
+    [[2]]
 
     [完整恢复](./disaster-recovery.mdx#restore)时，**要先停掉所有 API 服务器和所有成员**。在每个成员上恢复同一份快照，并用参数列出所有成员，之后才能重新启动它们。
 
     `stock` 回来了，但快照之后的其他变更也会全部撤销。所以，只要被删对象的清单还在，就优先重新提交清单。
 
-    [[4]]
-snapshot-and-restore/explorable1.title:
-  source: 9f6pdf
-  linted: bqg3in
-  text: Raft 连错误也照样复制，所以要留快照
-snapshot-and-restore/explorable1.caption:
-  source: at569z
-  linted: jf8xso
-  text: 卖出一把茶壶后，库存被误改成了 0。`backup.db` 是快照。
-snapshot-and-restore/explorable1.alt:
-  source: 9logxt
-  linted: b4qiy7
-  text: 三个成员最终存的都是错误的值。只有快照里还有早先的值，但除非是卖出之后保存的，否则不含这次卖出的记录。
-snapshot-and-restore/explorable1.controls.saved.label:
-  source: u24419
-  linted: cujk4t
-  text: 快照保存于
-snapshot-and-restore/explorable1.controls.saved.options.0.label:
-  source: j11eac
-  linted: l9296j
-  text: 卖出之前
-snapshot-and-restore/explorable1.controls.saved.options.1.label:
-  source: rbznmm
-  linted: f5ywgy
-  text: 卖出之后
-snapshot-and-restore/explorable1.results.0.text:
-  source: ftpfs9
-  linted: 3zvnan
-  text: '**每个成员都存下了错误的 0**。恢复快照里的 5 能撤销误操作，但卖出的记录也会一起丢失。'
-snapshot-and-restore/explorable1.results.1.text:
-  source: s3qqo4
-  linted: bw0rgl
-  text: '**每个成员都存下了错误的 0**，好在快照里的 4 是对的。快照要经常保存。'
+    [[3]]
 in-production:
-  source: 04ozd5
-  linted: m2nmtt
+  source: 9f4zem
+  linted: qmq1s0
   text: |-
     ## 生产环境：打补丁与慢磁盘
 
-    在托管集群里，你只能看到 etcd 的报错。如果你自己运维 etcd，还得主动停掉成员，给它们打补丁。每停一个都算一次故障，所以要逐个进行，每做完一个，就用 `etcdctl endpoint health --cluster` 检查一遍。
+    如果你自己运维 etcd，还得主动停掉成员，给它们打补丁。每停一个都算一次故障，所以要逐个进行，每做完一个，就用 `etcdctl endpoint health --cluster` 检查一遍。
 
     [[1]]
 
@@ -489,7 +374,7 @@ in-production:
 
     还要留意它的大小。etcd 会保留历史版本，一旦达到 2 GiB 的配额，就会触发 `NOSPACE` 告警并拒绝写入。要恢复写入，先用 `etcdctl compact REVISION` 丢弃历史版本，再用 `etcdctl defrag` 缩小文件，然后运行 `etcdctl alarm disarm`。
 
-    最后，在五个成员上试试崩溃和网络分区同时发生：
+    最后，试试崩溃和网络分区同时发生：
 
     [[2]]
 in-production/explorable1.title:

@@ -36,8 +36,8 @@ meta.description:
   linted: wfrl3i
   text: '**没有应答**。数据包根本到不了路由器，发往 `10.245.0.80` 的却能到。'
 classes-are-history:
-  source: w1vci1
-  linted: ywc08b
+  source: 9ncbyo
+  linted: 9ve0nj
   text: |-
     ## A 到 E 五类地址
 
@@ -53,12 +53,12 @@ classes-are-history:
     | D | `1110` | 224–239 | 无 | 组播 |
     | E | `1111` | 240–255 | 无 | 保留 |
 
-    数据库的两个地址都是 A 类，所以类别解释不了这一个数字之差。路由器早已不看类别了，虽然老工具 `ifconfig` 在没有别的依据时仍会按类别推断。
+    照这个规则，`10.244.0.80` 和 `10.245.0.80` 同属一个 A 类网络，差一个数字不该有影响。可见 Linux 一定把界线划在了别处。如今只有 `ifconfig` 这类老工具，还会在没有别的依据时按类别推断。
 
     [[1]]
 networks-masks-and-cidr:
-  source: pqgobx
-  linted: zji0jq
+  source: jxvsza
+  linted: hefhaz
   text: |-
     ## CIDR：前缀与子网掩码
 
@@ -70,7 +70,7 @@ networks-masks-and-cidr:
 
     [[1]]
 
-    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。把 Pod 的前缀改成 /26 也没用，因为它的网关是节点，而节点会犯同样的错误。
+    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。前缀再长一些，数据包就能送到网关，对 Pod 来说也就是它的节点。至于节点会怎么处理，还得接着看。
 
     子网的第一个和最后一个地址不能分给主机。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
 
@@ -92,9 +92,9 @@ networks-masks-and-cidr/explorable1.results.0.text:
   linted: rwycr6
   text: 当成了邻居
 networks-masks-and-cidr/explorable1.results.1.text:
-  source: 0vpvku
-  linted: pa1joh
-  text: 发给了网关
+  source: nc9pv3
+  linted: ph8j4h
+  text: 交给了网关
 routes-where-a-packet-goes-next:
   source: 6tvtxa
   linted: ny1lb8
@@ -139,8 +139,8 @@ routes-where-a-packet-goes-next/explorable1.results.0.text:
   linted: ve5v5q
   text: '**通往本节点 Pod 的路由优先于默认路由**，所以 ping 出不了节点。'
 plan-a-clusters-addresses:
-  source: bx8t35
-  linted: sxt9vf
+  source: yfnzzh
+  linted: wc1krq
   text: |-
     ## 消除重叠
 
@@ -154,16 +154,48 @@ plan-a-clusters-addresses:
 
     从第二行看，数据库是邻居，所以 Pod 根本不会请节点转发这个包。防火墙什么也没看到，就是这个原因。这里也可以再打个补丁，但总有一天，某个新 Pod 会分到这个地址。改用域名也没用，解析出来还是这个地址，所以**总得有一方换地址**。
 
-    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。不如给数据库或它的代理分配一个集群网段之外的地址。我们的数据库换到了 `10.245.0.80`：
-
     [[3]]
+
+    节点的 Pod CIDR 不能修改，所以要给集群换网段，通常得替换每一个节点。那就只好给数据库换个新地址，或者加一个使用新地址的代理。可是该用哪个地址？
+plan-a-clusters-addresses/explorable1.title:
+  source: uuiu92
+  linted: jygini
+  text: 前缀更长的路由帮得了节点，却帮不了它的 Pod
+plan-a-clusters-addresses/explorable1.caption:
+  source: f5tpvd
+  linted: h4sgqb
+  text: 每个发送方都有自己的路由。`dev` 表示直接在自己的链路上找这个地址。
+plan-a-clusters-addresses/explorable1.alt:
+  source: l2wpww
+  linted: c2ngxd
+  text: 加了 /32 路由，worker-1 能访问数据库，Pod web 却仍在自己的子网里找它。数据库改用 10.245.0.80 后，Pod 就能通过默认路由访问它。
+plan-a-clusters-addresses/explorable1.controls.address.label:
+  source: 8hwlqe
+  linted: hvr52k
+  text: 数据库地址
+plan-a-clusters-addresses/explorable1.pictures.0.steps.0.label:
+  source: n7l67v
+  linted: muevs9
+  text: 节点（加了 /32）
+plan-a-clusters-addresses/explorable1.pictures.0.steps.1.label:
+  source: j21bgt
+  linted: crugjq
+  text: 节点上的 Pod
+plan-a-clusters-addresses/explorable1.results.0.text:
+  source: o25r4s
+  linted: 6sc2x0
+  text: '**Pod 自己的路由仍会截走数据包**。必须有一方换地址，重叠才会消除。'
+plan-a-clusters-addresses/explorable1.results.1.text:
+  source: bepv36
+  linted: t5wkt7
+  text: '**节点和 Pod 都通了**，因为新地址在集群的网段之外。'
 special-addresses:
-  source: becfq7
-  linted: dmpw0p
+  source: ygjmyo
+  linted: hkt625
   text: |-
     ## 特殊地址：回环地址与 0.0.0.0
 
-    数据库恢复了。是不是随便哪个没人用的地址都行？不是，因为有些地址过不了路由器。
+    地址光是没人用还不够，因为有些地址过不了路由器。
 
     [[1]]
 
@@ -197,8 +229,8 @@ special-addresses/explorable1.results.0.text:
   linted: xg0ju9
   text: '**回环地址出不了本机，链路本地地址出不了所在链路**。普通地址不论私有还是公网，都能通过路由器。'
 link-local:
-  source: xlh61o
-  linted: 6oqp86
+  source: gd631q
+  linted: qwxivt
   text: |-
     ## 链路本地地址、广播与组播
 
@@ -214,23 +246,25 @@ link-local:
 
     [[1]]
 private-addresses:
-  source: r1yflk
-  linted: qgno9o
+  source: wma41s
+  linted: j8kv4i
   text: |-
     ## 私有地址
 
-    公网地址很紧缺，所以数据库通常使用**私有地址**（private address）。互联网不路由这些地址，因此谁都可以用。RFC 1918 为此留出了 `10.0.0.0/8`、`172.16.0.0/12` 和 `192.168.0.0/16`（000-110、000-111、000-112）。办公网、VPN 和集群都从这三个网段里取地址，我们的冲突就是这么来的。
+    公网地址很紧缺，所以数据库通常使用**私有地址**（private address）。互联网不路由这些地址，因此谁都可以用。RFC 1918 在 A、B、C 三类中各留出了一个网段：`10.0.0.0/8`、`172.16.0.0/12` 和 `192.168.0.0/16`（000-110、000-111、000-112）。办公网、VPN 和集群都从这三个网段里取地址，我们的冲突就是这么来的。
 
     /12 到哪里结束？前 8 位固定了第一段数字，接下来的 4 位固定了第二段的一半。剩下的一半有 2⁴ = 16 种取值，这里是 16 到 31。
 
+    我们的数据库只需要一个 Pod 不用的私有地址，于是换到 `10.245.0.80`：
+
     [[1]]
 read-the-error:
-  source: prf4bv
-  linted: chiorz
+  source: icwose
+  linted: swvu2f
   text: |-
     ## No route to host，还是 connection refused？
 
-    连接失败都是因为地址重叠吗？故意用错误的端口访问数据库：
+    应用还是连不上。难道又有地址重叠？它访问的是 5433 端口，我们也照样试试：
 
     [[1]]
 
@@ -266,18 +300,18 @@ read-the-error/explorable1.results.0.text:
   linted: r9i4r9
   text: '**只有连接被拒绝，才说明数据包到了**，这时该查的是目的端，而不是路由。'
 nodes-pods-and-services:
-  source: 4xd840
-  linted: 0dt0yi
+  source: 8qklhq
+  linted: 85tuip
   text: |-
     ## 集群 CIDR、Pod CIDR 与 Service CIDR
 
-    要排除重叠，得先弄清集群的全部三个网段。节点网络由云平台或数据中心提供，Service 使用 **Service CIDR**（Service 网段）。
+    改对端口，数据库就恢复了。不过刚才选地址时只考虑了 Pod，而集群共有三个网段。节点网络由云平台或数据中心提供，Service 使用 **Service CIDR**（Service 网段）。
 
     Pod 使用**集群 CIDR**（cluster CIDR）。每个节点的 Pod CIDR 都是其中的一段，节点再从这一段里给自己的 Pod 分配地址（003-51）。这样，一条路由就能覆盖一个节点上的全部 Pod。
 
     [[1]]
 
-    由此得出规则：**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。我们的数据库现在就在这三个网段之外：
+    由此得出规则：**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。幸好，我们的数据库在这三个网段之外：
 
     [[2]]
 nodes-pods-and-services/explorable1.title:
@@ -297,12 +331,12 @@ nodes-pods-and-services/explorable1.results.0.text:
   linted: wmljl5
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
 where-does-a-block-end:
-  source: 7rjtf7
-  linted: dax64x
+  source: 5frrep
+  linted: rrs8ko
   text: |-
     ## Service CIDR 重叠时
 
-    办公网的计费数据库地址是 `10.96.4.7`，落在 Service CIDR 里。它几个月都平安无事，直到一天早上，所有的表都空了。同事刚创建了一个测试数据库，看看它的 Service 的地址：
+    办公网的计费数据库就没这么走运了。它的地址是 `10.96.4.7`，落在 Service CIDR 里。它几个月都平安无事，直到一天早上，所有的表都空了。同事刚创建了一个测试数据库，看看它的 Service 的地址：
 
     [[1]]
 
@@ -356,6 +390,30 @@ the-node-that-gets-no-pod-cidr:
     这两个网段要在创建集群时指定：使用 `kubeadm init --pod-network-cidr=10.8.0.0/16 --service-cidr=10.9.0.0/16`，或者在 kubeadm 的 `ClusterConfiguration` 里设置 `podSubnet` 和 `serviceSubnet`。
 
     [[1]]
+the-node-that-gets-no-pod-cidr/explorable1.title:
+  source: 724ciq
+  linted: 9qgg02
+  text: 规划网段：不与任何网络重叠，每个节点都有一个 /24
+the-node-that-gets-no-pod-cidr/explorable1.caption:
+  source: 9nsmie
+  linted: ikqv48
+  text: 起初，集群的网段与办公网重叠，随后换到了别处。
+the-node-that-gets-no-pod-cidr/explorable1.alt:
+  source: lc1mu0
+  linted: z85uba
+  text: 现在的网段与办公网的两个网络重叠，Pod CIDR 只够四个节点用。新网段不与任何网络重叠，能容纳 256 个节点。
+the-node-that-gets-no-pod-cidr/explorable1.pictures.0.steps.0.label:
+  source: n4wkhk
+  linted: 0up4r8
+  text: 现在的集群
+the-node-that-gets-no-pod-cidr/explorable1.pictures.0.steps.1.label:
+  source: g8aq2p
+  linted: rp195q
+  text: 下一个集群
+the-node-that-gets-no-pod-cidr/explorable1.results.0.text:
+  source: mqpixg
+  linted: s8yyxn
+  text: '**换成其他网络都没用过的网段，`web` 就能访问数据库**，数据库的地址也不用改。'
 in-production:
   source: fr24i3
   linted: dydd0g

@@ -42,8 +42,8 @@ meta.description:
   linted: 701mj3
   text: '**<<sent>> 条连接全部成功**。这个节点知道那个 Pod 已经不在了。'
 when-kube-proxy-stops:
-  source: d6jewb
-  linted: v3ul7m
+  source: 9tjey7
+  linted: xgu3hm
   text: |-
     ## 过时规则：kube-proxy 停止之后
 
@@ -54,30 +54,18 @@ when-kube-proxy-stops:
     [[1]]
 
     起初什么事也没有，因为规则还留在内核里。但随着集群变化，它们就成了**过时规则**（stale rules），这时 kube-proxy 也许已经停了好几天。已删除的 Pod 照样分到连接，新 Pod 一条也分不到，新 Service 则无法访问。只有直接访问 Pod 地址不受影响，因为这用不到规则。
-
-    开头的故障正是这样来的。在这里，起因是 kube-proxy 的配置中拼错了一个词，此后 Service `shop` 的 Pod 又全部换过了：
-
-    [[2]]
-
-    只有 `worker-2` 失败了，那就去看它的 kube-proxy：
-
-    [[3]]
-
-    如果 Pod 不断崩溃，日志里会写明原因。如果某个节点上根本没有这个 Pod，就对比 DaemonSet 的节点选择器和节点的标签。无论哪种情况，你只需修好 kube-proxy，规则由它来修：
-
-    [[4]]
 when-kube-proxy-stops/explorable1.title:
   source: aayfsc
   linted: 754fkd
   text: kube-proxy 停了，规则还在
 when-kube-proxy-stops/explorable1.caption:
-  source: rdmdgv
-  linted: d6jiqo
-  text: 这是一个节点上该 Service 的规则。再看看前一步和后一步。
+  source: y6tmia
+  linted: lis1u9
+  text: 对比两份列表，再看看前一步和后一步。
 when-kube-proxy-stops/explorable1.alt:
-  source: 4xzooe
-  linted: zo6l57
-  text: kube-proxy 停止后，三条规则仍指向三个 Pod。第一个 Pod 一被替换，它的规则就落空了，新 Pod 则没有规则，直到 kube-proxy 恢复并重写规则。
+  source: xwxkul
+  linted: qlqul8
+  text: kube-proxy 停止后，三条规则仍指向三个 Pod。第一个 Pod 一被替换，EndpointSlice 就变了，旧规则却落了空，新 Pod 也没有规则，直到 kube-proxy 恢复并重写规则。
 when-kube-proxy-stops/explorable1.controls.step.label:
   source: ez5032
   linted: tr1uol
@@ -95,9 +83,9 @@ when-kube-proxy-stops/explorable1.controls.step.options.2.label:
   linted: ms9nat
   text: kube-proxy 恢复
 when-kube-proxy-stops/explorable1.results.0.text:
-  source: tv8k34
-  linted: 9vbeao
-  text: '**<<stale>> 条连接失败了**。有一条规则里还是已删除 Pod 的地址，新 Pod 的地址却不在任何规则里。'
+  source: wfgpms
+  linted: jsjyi4
+  text: '**<<stale>> 条连接失败了**。EndpointSlice 里已经是新 Pod，规则里却还是已删除的那个。'
 when-kube-proxy-stops/explorable1.results.1.text:
   source: y9w0xz
   linted: d1prfq
@@ -107,32 +95,28 @@ when-kube-proxy-stops/explorable1.results.2.text:
   linted: rw0sam
   text: '**修好了**。kube-proxy 启动时会根据 EndpointSlice 重建规则。'
 more-than-one-backend:
-  source: wbvrtu
-  linted: mc97u9
+  source: yw3ip2
+  linted: 9eua4c
   text: |-
-    ## iptables 模式：按顺序匹配规则
+    ## iptables 模式：三分之一、一半、其余全部
 
-    可为什么是三分之一的连接发往了已删除的 Pod？kube-proxy 默认用 iptables 写规则（003-78、003-194），而 iptables 本是为防火墙设计的。一组按顺序排列的规则叫作**链**（chain），iptables 从上往下读，由第一条匹配的规则说了算（003-195）。要给第二个 Pod 留下连接，第一条规则就得有时不匹配，所以要给它加上概率。概率各取多少，三个 Pod 才能平分？
+    连接发往已删除的 Pod，原因清楚了，可为什么是三分之一？kube-proxy 默认用 iptables 写规则（003-78、003-194），而 iptables 本是为防火墙设计的。一组按顺序排列的规则叫作**链**（chain），iptables 从上往下读，由第一条匹配的规则说了算（003-195）。要给第二个 Pod 留下连接，第一条规则就得有时不匹配，所以要给它加上概率。有三个 Pod 时，第一条规则分走**三分之一**，第二条分走剩下的**一半**，最后一条接收**其余全部**。
 
     [[1]]
 
-    在每个 Service 的链 `KUBE-SVC-…` 中，kube-proxy 也是这么算的。每条规则跳转到一个就绪 Pod 的链 `KUBE-SEP-…`，由它改写目的地址（003-81）：
+    下面是节点上 `shop` 这个 Service 的规则。每条规则都跳转到一条链，由它把目的地址改写成某个就绪 Pod 的地址：
 
     [[2]]
 
-    规则不知道自己的 Pod 有多忙，也不知道它是否还在，所以已删除的 Pod 仍分到三分之一。如果没有就绪的 Pod，kube-proxy 会退而使用正在终止、但仍能服务的 Pod；连这样的也没有，就拒绝连接，客户端看到的是 `Connection refused`。
-
-    kube-proxy 的链改了也会被它覆盖，所以想试试别的比例，就用 `-N` 建一条自己的链，再用 `-A` 追加规则。要让连接到达这条链，还得在 `PREROUTING`（针对 Pod）或 `OUTPUT`（针对节点自身）中加一条规则，用 `-j DEMO` 跳转过来：
-
-    [[3]]
+    规则不知道自己的 Pod 有多忙，也不知道它是否还在，所以已删除的 Pod 仍分到三分之一。
 more-than-one-backend/explorable1.title:
   source: xzx3ft
   linted: 3lt2mf
   text: 每个 Pod 一条规则，依次尝试
 more-than-one-backend/explorable1.caption:
-  source: xg3q4n
-  linted: uuotre
-  text: 每条规则只能处理前面的规则剩下的连接。
+  source: igk8cn
+  linted: t4s0z2
+  text: 为什么不让每条规则都取三分之一？试试看。
 more-than-one-backend/explorable1.alt:
   source: f34l1v
   linted: 3wi24w
@@ -145,6 +129,10 @@ more-than-one-backend/explorable1.controls.odds.options.0.label:
   source: wfa5gm
   linted: qhs0ri
   text: 不设
+more-than-one-backend/explorable1.controls.odds.options.2.label:
+  source: powcmy
+  linted: e4sdx5
+  text: 1/3、1/2、其余
 more-than-one-backend/explorable1.results.0.text:
   source: onnlda
   linted: jr3oki
@@ -157,15 +145,32 @@ more-than-one-backend/explorable1.results.2.text:
   source: x0yc5r
   linted: c77b5l
   text: '**每个 Pod 的机会相同**。剩下的三分之二取一半是三分之一，最后余下的也是三分之一。'
+repair:
+  source: 81acyn
+  linted: lgv9df
+  text: |-
+    ## 找出并修复出故障的 kube-proxy
+
+    过时规则只存在于单个节点上，所以从每个节点访问一次 Service，就能找到它。在我们的集群里，故障发生后所有 Pod 都换过了，因此从那个节点访问每次都会失败：
+
+    [[1]]
+
+    只有 `worker-2` 失败了，那就去看它的 kube-proxy：
+
+    [[2]]
+
+    如果 Pod 不断崩溃，日志里会写明原因，这里是配置中拼错了一个词。如果某个节点上根本没有这个 Pod，就对比 DaemonSet 的节点选择器和节点的标签。无论哪种情况，你只需修好 kube-proxy，规则由它来修：
+
+    [[3]]
 iptables-mode-a-list-of-rules:
-  source: l9fdim
-  linted: w7yqjc
+  source: tqa60k
+  linted: eq9bpr
   text: |-
     ## iptables 模式为什么会变慢
 
-    kube-proxy 正常时，规则也会过时吗？总会过时一小会儿，而且集群越大，这段时间越长。每个 Service 占两条规则，它的每个 Pod 再占三条，所以如果有 5000 个 Service，各有四个 Pod，每个节点就要维护 70000 条规则。
+    kube-proxy 恢复正常了，规则还会过时吗？每次变更之后，规则都会过时一小会儿，而且集群越大，这段时间越长。每个 Service 占两条规则，它的每个 Pod 再占三条，所以如果有 5000 个 Service，各有四个 Pod，每个节点就要维护 70000 条规则。
 
-    新连接也会变慢，因为每条连接都得先找到自己的 Service。在 `KUBE-SERVICES` 链中，每个 Service 的每个端口各占一条规则，同样要从上往下读。
+    新连接也会变慢，因为每条连接都得先找到自己的 Service。这又是一份列表，每个 Service 的每个端口各占一条规则，同样要从上往下读。
 
     [[1]]
 
@@ -203,8 +208,8 @@ iptables-mode-a-list-of-rules/explorable1.results.2.text:
   linted: gdy9sg
   text: '**不管有多少 Service，都只查找一次**。Pod 是随机选出的，最忙的那个分到了 <<most>> 条连接。'
 ipvs-mode:
-  source: 00lco2
-  linted: ol0j4j
+  source: zuo0uk
+  linted: abjpme
   text: |-
     ## IPVS 模式：内核中的负载均衡器
 
@@ -216,12 +221,12 @@ ipvs-mode:
 
     第一行是 Service，每个箭头是一个 Pod。不过，IPVS 仍要靠 iptables 做地址伪装和过滤，两者混用，维护起来很困难。所以该模式从 Kubernetes 1.35 起已弃用（003-91）。
 choosing-a-mode:
-  source: mws0bp
-  linted: e0n1za
+  source: 9nshl4
+  linted: 07pisl
   text: |-
     ## nftables 模式：用映射代替列表
 
-    那么大集群该用什么？**nftables** 是 Linux 中 iptables 的继任者，自带哈希表，称为映射（map）。用同样的办法切换，再看看用来查找 Service 的规则：
+    大集群该用什么？**nftables** 是 Linux 中 iptables 的继任者，自带哈希表，称为映射（map）。用同样的办法切换，再看看用来查找 Service 的规则：
 
     [[1]]
 
@@ -229,8 +234,8 @@ choosing-a-mode:
 
     但无论哪种模式，规则始终只是一份拷贝，由一个进程在一个节点上负责更新。所以，如果 Service 只在某一个节点上访问失败，先别动 Service，去看那个节点的 kube-proxy。
 in-production:
-  source: nvbcma
-  linted: 23h08y
+  source: v6hh5j
+  linted: n44dme
   text: |-
     ## 生产环境：该选哪种模式
 
@@ -245,30 +250,175 @@ in-production:
     | 查看命令 | `iptables-save` | `ipvsadm -Ln` | `nft list ruleset` |
 
     迁移到 nftables 之前，要确认内核不低于 5.13，网络插件支持该模式，节点上如有防火墙，也已放行节点端口。迁移之后，节点端口默认只在节点的主地址上可用，不能通过 `localhost` 访问；从 1.38 起，可以用 `--nodeport-addresses primary,localhost` 把它加上。即使不迁移，也要在配置中写明模式，因为默认模式将来会改为 nftables。
+reference:
+  source: 5h0gep
+  linted: e45lvu
+  text: '## 参考：链、钩子、发夹与 conntrack'
+chains:
+  source: vlzbdj
+  linted: tbunkl
+  text: |-
+    ### iptables 链：KUBE-SERVICES、KUBE-SVC、KUBE-SEP
 
-    在 IPVS 模式下，每个节点还会把所有 ClusterIP 配置在名为 `kube-ipvs0` 的 dummy 接口上（003-90）。这是因为 netfilter 在五个**钩子**（hook）上起作用（003-192）：[`PREROUTING`、`OUTPUT`、`POSTROUTING`](./packet.mdx#netfilter)、`FORWARD` 和 `INPUT`。IPVS 守在 `INPUT`，而只有发往节点自身地址的包才经过那里。
+    一条连接要经过三条链（003-81）：
+
+    | 链 | 作用 |
+    | --- | --- |
+    | `KUBE-SERVICES` | 识别 ClusterIP |
+    | `KUBE-SVC-…` | 从某个 Service 的就绪 Pod 中选出一个 |
+    | `KUBE-SEP-…` | 把目的地址改写成该 Pod 的地址 |
+
+    如果没有就绪的 Pod，kube-proxy 会退而使用正在终止、但仍能服务的 Pod；连这样的也没有，就拒绝连接，客户端看到的是 `Connection refused`。
+own-rule:
+  source: 3ol59h
+  linted: vxfth7
+  text: |-
+    ### 自己写 iptables 规则
+
+    kube-proxy 的链改了也会被它覆盖，所以想试试别的比例，就用 `-N` 建一条自己的链，再用 `-A` 追加规则。要让连接到达这条链，还得在 `PREROUTING`（针对 Pod）或 `OUTPUT`（针对节点自身）中加一条规则，用 `-j DEMO` 跳转过来：
+
+    [[1]]
+hooks:
+  source: gs30j4
+  linted: bq9s2y
+  text: |-
+    ### netfilter 钩子与 kube-ipvs0
+
+    netfilter 在五个**钩子**（hook）上起作用（003-192）：[`PREROUTING`、`OUTPUT` 和 `POSTROUTING`](./packet.mdx#netfilter)，处理过路数据包的 `FORWARD`，以及处理发往本节点数据包的 `INPUT`。IPVS 守在 `INPUT`，所以在这种模式下，每个节点都把所有 ClusterIP 配置在名为 `kube-ipvs0` 的 dummy 接口上（003-90）。
 when-a-pod-calls-itself:
-  source: e1vd4g
-  linted: mxa9s8
+  source: evl2cp
+  linted: vfm2ev
   text: |-
     ### 发夹：Pod 访问自己
 
     如果 Pod 访问自己所属的 Service，选中的也可能正是它自己。数据包经网桥到达节点（003-93），又被原路送回，这条路径叫作**发夹**（hairpin）。节点通常只改目的地址（003-99），可从外面进来的包如果以本机地址为源地址，Linux 会把它丢弃。所以 kube-proxy 对这些包做[地址伪装](./packet.mdx#snat)，再由节点还原回包中的两个地址（003-83、003-102）。Pod 的日志里会出现 `10.244.0.1` 这样的节点地址作为调用方，原因就在这里。
+
+    [[1]]
+when-a-pod-calls-itself/figure1.caption:
+  source: rapbez
+  linted: 12ocdm
+  text: Pod `10.244.0.2` 访问自己所属的 Service。只有源地址也改了，它才会接受这个包。
+when-a-pod-calls-itself/figure1.alt:
+  source: odedz2
+  linted: r8j9ss
+  text: 数据包从 Pod 发往 Service。经过 DNAT，源地址和目的地址都是这个 Pod。经过地址伪装，源地址变成了节点。
+when-a-pod-calls-itself/figure1.rows.0.label:
+  source: nfgkhv
+  linted: w75vbw
+  text: Pod 发出时
+when-a-pod-calls-itself/figure1.rows.0.fields.0.label:
+  source: x2f8dh
+  linted: gye6l1
+  text: 源 10.244.0.2
+when-a-pod-calls-itself/figure1.rows.0.fields.0.note:
+  source: s4fhdk
+  linted: 4ys8yw
+  text: Pod
+when-a-pod-calls-itself/figure1.rows.0.fields.1.label:
+  source: hdp6ew
+  linted: 9ig5qu
+  text: 目的 10.96.0.70
+when-a-pod-calls-itself/figure1.rows.0.fields.1.note:
+  source: qsb5ol
+  linted: ddqq5j
+  text: Service
+when-a-pod-calls-itself/figure1.rows.1.label:
+  source: gv6hfh
+  linted: px8iqu
+  text: DNAT 之后（Pod 会丢弃）
+when-a-pod-calls-itself/figure1.rows.1.fields.0.label:
+  source: x2f8dh
+  linted: gye6l1
+  text: 源 10.244.0.2
+when-a-pod-calls-itself/figure1.rows.1.fields.0.note:
+  source: s4fhdk
+  linted: 4ys8yw
+  text: Pod
+when-a-pod-calls-itself/figure1.rows.1.fields.1.label:
+  source: zamhqn
+  linted: f7m1dg
+  text: 目的 10.244.0.2
+when-a-pod-calls-itself/figure1.rows.1.fields.1.note:
+  source: s4fhdk
+  linted: 4ys8yw
+  text: Pod
+when-a-pod-calls-itself/figure1.rows.2.label:
+  source: 9ybwfo
+  linted: 3rxs6l
+  text: 地址伪装之后
+when-a-pod-calls-itself/figure1.rows.2.fields.0.label:
+  source: zbuoap
+  linted: 3f2x6d
+  text: 源 10.244.0.1
+when-a-pod-calls-itself/figure1.rows.2.fields.0.note:
+  source: u4uv10
+  linted: 3iq4m9
+  text: 节点
+when-a-pod-calls-itself/figure1.rows.2.fields.1.label:
+  source: zamhqn
+  linted: f7m1dg
+  text: 目的 10.244.0.2
+when-a-pod-calls-itself/figure1.rows.2.fields.1.note:
+  source: s4fhdk
+  linted: 4ys8yw
+  text: Pod
 a-rule-change-does-not-move-a-running-flow:
-  source: g1gzl4
-  linted: rkivgk
+  source: aa30hs
+  linted: wmltbm
   text: |-
     ### conntrack：新规则管不到旧的 UDP 流
 
     规则只处理连接的第一个包。后续的包按 [conntrack](./packet.mdx#conntrack) 为它建立的表项转发（003-96、003-197），即使规则后来变了也是如此（003-97）。Pod 没了，TCP 客户端会重连，UDP 却没有连接可断。地址和端口都相同的包属于同一条**流**（flow），其中每个包都会给表项续期，所以只要客户端不换源端口，它就可能一直发往旧 Pod。
 
+    [[1]]
+
     要先改规则，再删表项，否则下一个包又会把旧表项建回来。UDP Service 少了 Pod 时，这两件事 kube-proxy 都会做，不过在 1.36 中，如果少的是最后一个 Pod，表项会保留。手工操作可以用 `conntrack -D`，它按协议（`-p`）、源地址（`-s`）或目的地址（`-d`）删除表项：
 
-    [[1]]
+    [[2]]
 
     不要图省事用 `conntrack -F`，它会把节点上其他所有流的记录一并清空。
 
-    [[2]]
+    [[3]]
+a-rule-change-does-not-move-a-running-flow/explorable1.title:
+  source: hqdzxg
+  linted: 69dh8l
+  text: 规则变了，流却没变
+a-rule-change-does-not-move-a-running-flow/explorable1.caption:
+  source: kzszv9
+  linted: umb6mp
+  text: 规则已经指向 `new`。让客户端的 UDP 包也到达那里。
+a-rule-change-does-not-move-a-running-flow/explorable1.alt:
+  source: p72ano
+  linted: g4g5wa
+  text: 规则指向的是新 Pod，UDP 包却按 conntrack 表项到达旧 Pod。删除表项后，下一个包就按规则转发了。
+a-rule-change-does-not-move-a-running-flow/explorable1.controls.forget.label:
+  source: kwlztf
+  linted: xp9kia
+  text: 删除 conntrack 表项
+a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.aliases.0.label:
+  source: 8ta2zd
+  linted: gpuc3t
+  text: Service
+a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.tables.0.label:
+  source: vhmllu
+  linted: q44zn5
+  text: 内核中的规则
+a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.tables.1.label:
+  source: q360h9
+  linted: wqvx0r
+  text: conntrack 表项
+a-rule-change-does-not-move-a-running-flow/explorable1.pictures.0.tables.1.note:
+  source: pjqgcf
+  linted: ev5b82
+  text: 无
+a-rule-change-does-not-move-a-running-flow/explorable1.results.0.text:
+  source: xrsv2r
+  linted: gvwldc
+  text: '**数据包仍然发往 `old`**。它匹配到了表项，内核就不再查规则。'
+a-rule-change-does-not-move-a-running-flow/explorable1.results.1.text:
+  source: 2lf8zw
+  linted: tzzsra
+  text: '**数据包到达了 `new`**。没有表项，它就算作第一个包，按规则转发。'
 troubleshooting:
   source: yqdo3w
   linted: j2sxhf

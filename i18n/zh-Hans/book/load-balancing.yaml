@@ -16,13 +16,13 @@ meta.description:
   linted: 45t8ml
   text: 客户端只用一条连接，加再多 Pod 也没用
 (top)/explorable1.caption:
-  source: y99j36
-  linted: 4rlhk7
-  text: 每个表情代表一个请求，一个 Pod 能应付六个。
+  source: m0k3ly
+  linted: ozbqah
+  text: 每个表情代表一个请求，一个 Pod 能应付九个。
 (top)/explorable1.alt:
-  source: aa812g
-  linted: ektam8
-  text: Service 只选了一次 Pod，一条连接把 12 个请求全送到那里。它的杯子溢了出来，其他 Pod 却闲着。
+  source: lmow4k
+  linted: hs3zov
+  text: Service 只选了一次 Pod，一条连接把 18 个请求全送到那里。它的杯子溢了出来，其他 Pod 却闲着。
 (top)/explorable1.controls.replicas.label:
   source: gs85zb
   linted: 57msc2
@@ -36,8 +36,8 @@ meta.description:
   linted: c04176
   text: '**<<most>> 个请求仍然全落在 <<busiest>> 上**，因为 Service 只在建立连接时选了一次。'
 one-pod-gets-everything:
-  source: wkpyvg
-  linted: 4qryjr
+  source: bwsugg
+  linted: polc0h
   text: |-
     ## Service 均衡的是连接
 
@@ -51,61 +51,49 @@ one-pod-gets-everything:
 
     [[2]]
 
-    kube-proxy 的规则是随机选择的（000-72），所以如果有成千上万个来了就走的访客，负载自然会均匀。麻烦出在少数请求量大、一连几个小时都不断开的客户端上。**gRPC** 客户端就是这样：这种协议把所有调用都放在同一条连接上。
+    现在每个 Pod 都分到了请求。连接少一些行不行？下图中，每条蓝线是一条连接，客户端把 18 个请求分摊到这些连接上。
 
     [[3]]
+
+    kube-proxy 的规则是随机选择的（000-72），所以连接只有几条时仍可能碰巧扎堆，而成千上万条短连接自然就均匀了。麻烦出在少数请求量大、一连几个小时都不断开的客户端上。**gRPC** 客户端就是这样：这种协议把所有调用都放在同一条连接上。
+
+    [[4]]
 one-pod-gets-everything/explorable1.title:
-  source: pnrqn5
-  linted: l3nwze
-  text: 每来一条新连接，Service 就重选一次
-one-pod-gets-everything/explorable1.caption:
-  source: wgzayv
-  linted: u5gw75
-  text: 现在，客户端每发完一个请求就关闭连接。虚线表示已关闭的连接。
+  source: vekvkw
+  linted: tmc7s6
+  text: 连接越多，Service 选择的机会就越多
 one-pod-gets-everything/explorable1.alt:
-  source: lv4w3d
-  linted: 3u72m3
-  text: 12 个请求各走一条连接。Service 为每条连接随机选一个 Pod，哪个杯子都没有溢出。
+  source: zj5gc5
+  linted: awdzd5
+  text: Service 为每条连接随机选一个 Pod。在这里，连接不超过三条时，有一个 Pod 过载；有五条时，同样的 18 个请求就分散到了三个 Pod 上。
+one-pod-gets-everything/explorable1.controls.opened.label:
+  source: 8hd7hn
+  linted: lg5wrk
+  text: 连接数
 one-pod-gets-everything/explorable1.results.0.text:
-  source: 1ioqg7
-  linted: sb8n8l
-  text: '**<<connections>> 条连接就随机选 <<connections>> 次**，于是每个 Pod 分到 <<fewest>> 到 <<most>> 个请求。'
+  source: sgs65m
+  linted: dh4fvr
+  text: <<busiest>> 过载
+one-pod-gets-everything/explorable1.results.1.text:
+  source: gnugra
+  linted: f4vtq6
+  text: 这次没有过载
 endpoints:
-  source: 6uq2xl
-  linted: d9r46z
+  source: uch0uv
+  linted: xkpuvf
   text: |-
     ## 后端都记在 EndpointSlice 里
 
-    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把端点全部列出，未就绪的也在其中，只是它们通常分不到连接。
+    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把端点全部列出，未就绪的也在其中，只是它们通常分不到连接。怀疑客户端之前，先数一数有几个端点就绪：
 
     [[1]]
-
-    怀疑客户端之前，先数一数有几个端点就绪：
-
-    [[2]]
-endpoints/explorable1.title:
-  source: iymws9
-  linted: cz6lw8
-  text: Service 只在就绪的端点中挑选
-endpoints/explorable1.caption:
-  source: b7phle
-  linted: abwuo5
-  text: '`api-3` 的就绪探针没有通过。'
-endpoints/explorable1.alt:
-  source: fkfe3f
-  linted: 65rvu0
-  text: 选择器匹配三个 Pod，但第三个没有就绪，12 条连接全去了另外两个。
-endpoints/explorable1.results.0.text:
-  source: ibp8as
-  linted: u7r5t6
-  text: '**<<connections>> 条连接全由 <<servers>> 个 Pod 分担**。`api-3` 就绪之前，Service 不会选它。'
 four-layers-in-every-request:
-  source: sowyda
-  linted: jxo320
+  source: 8w1j91
+  linted: gyfcl6
   text: |-
     ## 四层与七层
 
-    假设端点都已就绪，客户端却不肯关闭连接。Service 为什么不为每个请求重选一次？因为它根本看不到请求。网络协议是分**层**（layer）的，每层都有编号，Service 工作在 TCP 和 UDP 所在的**四层**。它只读地址和端口，其余内容在它看来只是字节流（000-69）。这样开销小，也适用于任何协议，但整个字节流都必须发给持有这条连接的那个 Pod。
+    假设客户端不肯关闭连接。Service 为什么不为每个请求重选一次？因为它根本看不到请求。网络协议是分**层**（layer）的，每层都有编号，Service 工作在 TCP 和 UDP 所在的**四层**。它只读地址和端口，其余内容在它看来只是字节流（000-69）。这样开销小，也适用于任何协议，但整个字节流都必须发给持有这条连接的那个 Pod。
 
     一个请求到哪里结束、下一个从哪里开始，只有**七层**的 HTTP 才知道。要读懂 HTTP，负载均衡器就得自己接受连接，再另建连接通往后端。这样的负载均衡器就是**反向代理**（reverse proxy）（000-70、000-71）。
 
@@ -117,24 +105,24 @@ four-layers-in-every-request/explorable1.title:
   linted: r9kgmx
   text: 七层代理把一条连接变成多条
 four-layers-in-every-request/explorable1.caption:
-  source: x1dyxr
-  linted: oz4wsp
-  text: 客户端又只用一条连接了，但这次只连到 nginx。nginx 也有自己的 Service。
+  source: 4kkvq2
+  linted: wbzae0
+  text: 客户端唯一的连接现在只连到 nginx，nginx 也有自己的 Service。虚线表示已关闭的连接。
 four-layers-in-every-request/explorable1.alt:
-  source: dhazej
-  linted: 2oqxga
-  text: 客户端与 nginx 之间只有一条连接。nginx 要转发 12 个请求，每次都新建连接，经 Service 到达三个 Pod 之一。
+  source: nil1hc
+  linted: lo1x5e
+  text: 客户端与 nginx 之间只有一条连接。nginx 要转发 18 个请求，每次都新建连接，经 Service 到达三个 Pod 之一。
 four-layers-in-every-request/explorable1.results.0.text:
   source: 4oa8td
   linted: ifzjug
   text: '**nginx 读出每个请求，并为它新建连接**。每个 Pod 分到 <<fewest>> 到 <<most>> 个，多少全凭运气。'
 part-3-a-server-for-each-request:
-  source: m9bn5v
-  linted: hg6vrg
+  source: xubvwc
+  linted: lkhbkd
   text: |-
     ## 用反向代理均衡请求
 
-    哪些程序能当这个代理？nginx、Envoy 和 HAProxy 都行，不过 `mode tcp` 下的 HAProxy 仍然工作在四层。这里用 nginx，其中 `location /` 匹配所有路径，`proxy_pass` 指定转发到哪里：
+    nginx、Envoy 和 HAProxy 都能当这个代理，不过 `mode tcp` 下的 HAProxy 仍然工作在四层。在 nginx 中，`location /` 匹配所有路径，`proxy_pass` 指定转发到哪里：
 
     [[1]]
 
@@ -173,9 +161,9 @@ choose-the-pods-directly/explorable1.caption:
   linted: wws9eq
   text: 现在 nginx 解析一个无头 Service，自己在它的 Pod 中挑选。
 choose-the-pods-directly/explorable1.alt:
-  source: v26kc5
-  linted: joqori
-  text: nginx 记着三个 Pod 的地址，每来一个请求就发给下一个。每个 Pod 收到四个。
+  source: bbflwc
+  linted: fnkjc8
+  text: nginx 记着三个 Pod 的地址，每来一个请求就发给下一个。每个 Pod 收到六个。
 choose-the-pods-directly/explorable1.results.0.text:
   source: s4lzhu
   linted: bmjueh
@@ -245,125 +233,30 @@ least-connections/explorable2.results.0.text:
   source: exvxes
   linted: xuafp7
   text: '**每个 Pod 最多只积压 <<mostOpen>> 个请求**。<<sent>> 个请求里，慢 Pod 只分到 <<fewest>> 个。'
-from-outside:
-  source: 4id2mh
-  linted: z6v7y7
+client-side-balancing:
+  source: 7kwdnc
+  linted: k6maco
   text: |-
-    ## 从外部访问：NodePort 与 LoadBalancer
+    ## gRPC 与客户端负载均衡
 
-    到目前为止，客户端都在集群内部。外部访客怎么进来？他们用不了 ClusterIP，最多只能访问到节点，所以 **NodePort** 类型的 Service 会在每个节点上开放同一个端口（000-73）。
+    代理做的事，客户端自己也能做：解析无头 Service，连上每个 Pod，再轮流使用。这就是**客户端负载均衡**（client-side load balancing）。光有无头 Service 还不够，因为普通客户端只会连接其中一个地址。在 gRPC 中，默认策略 `pick_first` 只用一个地址，要把它改成 `round_robin`。这类客户端大多只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。
 
-    [[1]]
+    至此，给那个繁忙的 Pod 减负就有了三种办法：
 
-    这个端口默认在 30000 到 32767 之间，输入不便，还常被防火墙拦截（000-76）。因此 **LoadBalancer** 类型会再向云厂商申请[外部负载均衡器](./in-and-out.mdx#who-creates-the-load-balancer)，在所有节点前面提供一个统一的地址。
+    | 办法 | 代价 |
+    | --- | --- |
+    | 每隔一段时间或若干个请求就关闭连接 | 握手更多，负载要慢慢才会均匀 |
+    | 让客户端自己选 | 每个客户端都要配置 |
+    | 加一个七层代理 | 多走一跳 |
 
-    [[2]]
-
-    用哪一种，只由一个字段决定：
-
-    [[3]]
-
-    现在，访客既可以访问 `EXTERNAL-IP` 的 80 端口，也可以访问任一节点的 31000 端口。
-
-    [[4]]
-from-outside/explorable1.title:
-  source: qfq6g3
-  linted: uxj4p6
-  text: NodePort 在每个节点上对外开放同一个端口
-from-outside/explorable1.caption:
-  source: 62qmr9
-  linted: nb5jqd
-  text: 访客可以连接任一节点的 31000 端口。
-from-outside/explorable1.alt:
-  source: isc0ya
-  linted: roqg1j
-  text: 访客连接两个节点的 31000 端口。节点会把连接转给三个 Pod 中的任意一个，哪怕它在另一个节点上。类型为 ClusterIP 时，这个端口不开放。
-from-outside/explorable1.controls.type.label:
-  source: idsvml
-  linted: nih91u
-  text: Service 类型
-from-outside/explorable1.results.0.text:
-  source: 2aefku
-  linted: tflvp4
-  text: '**<<failed>> 条连接全被拒绝**。这种类型不会在节点上开放端口。'
-from-outside/explorable1.results.1.text:
-  source: 9dd7eh
-  linted: 52lfcf
-  text: '**从哪个节点进来，都能到达任意 Pod**，但访客得知道节点的地址和一个难记的端口。'
-from-outside/explorable2.title:
-  source: vd3sjp
-  linted: ry868e
-  text: LoadBalancer 在所有节点前面提供一个地址
-from-outside/explorable2.caption:
-  source: pt1mqs
-  linted: ewvuim
-  text: 负载均衡器为每条连接选节点，节点再选 Pod。
-from-outside/explorable2.alt:
-  source: 496sht
-  linted: 7obcpg
-  text: 访客连接 203.0.113.11。负载均衡器把每条连接转给两个节点之一，节点再转给三个 Pod 之一。
-from-outside/explorable2.results.0.text:
-  source: 268j2p
-  linted: lfblfa
-  text: '**访客只需要知道一个地址**，不必再记节点和它的端口。'
-ingress:
-  source: l7xwno
-  linted: o4s4jb
-  text: |-
-    ## Ingress：按主机名和路径路由
-
-    再来一个网站怎么办？这两种类型都工作在四层，所以每个网站要么独占一个端口（000-75），要么独占一个负载均衡器，而后者在云上是要收费的。办法还是反向代理：每个请求都带着主机名，所以它用一个地址就能服务所有网站（000-77）。
-
-    每加一个网站就改一次代理的配置，你很快就会厌烦（000-78）。不如把规则写进 **Ingress**，再安装 **Ingress 控制器**（Ingress controller），由它配置代理，并随时更新后端（000-79）。
-
-    [[1]]
-
-    `api.example` 的规则是这样写的：
-
-    [[2]]
-
-    在我们的集群里，代理的地址是 `203.0.113.10`，要访问的网站由 `Host` 请求头指明：
-
-    [[3]]
-
-    `Prefix` 也匹配下级路径，但只按完整的路径段匹配；多条路径都匹配时，最长的优先。Ingress 的后继者 [Gateway API](./ingress-l7.mdx) 也是同样的思路。
-
-    [[4]]
-
-    并不是每个代理都配有控制器。到了最终关，nginx 又得由你自己来管。
-
-    [[5]]
-ingress/explorable1.title:
-  source: 0j5gur
-  linted: k9jlw6
-  text: Ingress 让多个网站共用一个地址
-ingress/explorable1.caption:
-  source: boe0kk
-  linted: c1yaql
-  text: 第二个网站是博客，访客用和 API 相同的地址访问它。
-ingress/explorable1.alt:
-  source: 7mme0d
-  linted: r5ziur
-  text: 发往 api.example 和 blog.example 的请求经过同一个负载均衡器，到达 Ingress 控制器的代理，再由它发给各自网站的 Pod。如果只用 Service，所有请求都会落到 API 上。
-ingress/explorable1.controls.entry.label:
-  source: nmd0xm
-  linted: c80uzh
-  text: 入口
-ingress/explorable1.results.0.text:
-  source: nclhb5
-  linted: cnykj3
-  text: '**博客的请求落到了 API 上**，因为四层读不到主机名。'
-ingress/explorable1.results.1.text:
-  source: vkzzi7
-  linted: 4ceinu
-  text: '**每个请求都到了自己的网站**，因为代理会读取主机名，再按 Ingress 转发。'
+    只要连接的一端由你控制，第一种办法对任何协议都适用。如果有很多服务相互调用，可以用**服务网格**（service mesh）这种附加组件统一为它们运行七层代理。
 playground:
-  source: yguup5
-  linted: b9gl84
+  source: mw3rvw
+  linted: kmlalo
   text: |-
     ## 生产环境：比较不同的层次与算法
 
-    真实的请求是一阵一阵到来的，这里还有一个 Pod 很慢。找出两种办法，让三个 Pod 都能收到请求，再给慢 Pod 减负。
+    真实的请求是一阵一阵到来的。找出两种办法，让三个 Pod 都能收到请求，再给那个慢的 Pod 减负。
 
     [[1]]
 playground/explorable1.title:
@@ -418,32 +311,81 @@ playground/explorable1.results.2.text:
   source: pfei4p
   linted: g6t4so
   text: '**哪个杯子都没有溢出**。慢的 Pod 收到的请求较少，因为它忙的时候会被跳过。'
-client-side-balancing:
-  source: mdmds8
-  linted: n1vn3a
+from-outside:
+  source: bwl0wv
+  linted: bailjj
   text: |-
-    ## gRPC 与客户端负载均衡
+    ## 从外部访问：NodePort 与 LoadBalancer
 
-    一定要有代理吗？代理做的事，客户端自己也能做：解析无头 Service，连上每个 Pod，再轮流使用。这就是**客户端负载均衡**（client-side load balancing）。光有无头 Service 还不够，因为普通客户端只会连接其中一个地址。在 gRPC 中，默认策略 `pick_first` 只用一个地址，要把它改成 `round_robin`。这类客户端大多只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。
+    [来自集群外部](./packet.mdx#way-in)的访客用不了 ClusterIP。**NodePort** 类型的 Service 会在每个节点上开放同一个端口，从哪个节点进来，都能到达它的任意一个 Pod（000-73）。
 
-    至此，给那个繁忙的 Pod 减负就有了三种办法：
+    这个端口默认在 30000 到 32767 之间，常被防火墙拦截（000-76）。因此 **LoadBalancer** 类型会再向云厂商申请[外部负载均衡器](./in-and-out.mdx#a-load-balancer-in-front-of-the-nodes)，它只有一个地址，并为每条连接选择一个节点：
 
-    | 办法 | 代价 |
-    | --- | --- |
-    | 每隔一段时间或若干个请求就关闭连接 | 握手更多，负载要慢慢才会均匀 |
-    | 让客户端自己选 | 每个客户端都要配置 |
-    | 加一个七层代理 | 多走一跳 |
+    [[1]]
 
-    只要连接的一端由你控制，第一种办法对任何协议都适用。如果有很多服务相互调用，可以用**服务网格**（service mesh）这种附加组件统一为它们运行七层代理。
+    现在，访客既可以访问 `EXTERNAL-IP` 的 80 端口，也可以访问任一节点的 31000 端口。
+
+    [[2]]
+ingress:
+  source: oygmnk
+  linted: 2fmiqu
+  text: |-
+    ## Ingress：按主机名和路径路由
+
+    这两种类型都工作在四层，所以每个网站要么独占一个端口（000-75），要么独占一个负载均衡器，而后者在云上是要收费的。办法还是反向代理：每个请求都带着主机名，所以它用一个地址就能服务所有网站（000-77）。
+
+    与其每加一个网站就改一次代理的配置（000-78），不如把规则写进 **Ingress**，再安装 **Ingress 控制器**（Ingress controller），由它配置代理，并随时更新后端（000-79）。
+
+    [[1]]
+
+    `api.example` 的规则是这样写的：
+
+    [[2]]
+
+    我们这个控制器的代理地址是 `203.0.113.10`，要访问的网站由 `Host` 请求头指明：
+
+    [[3]]
+
+    `Prefix` 也匹配下级路径，但只按完整的路径段匹配；多条路径都匹配时，最长的优先。Ingress 的后继者 [Gateway API](./ingress-l7.mdx) 也是同样的思路。
+
+    [[4]]
+
+    没有控制器，代理的后端就得由你自己随时更新。
+
+    [[5]]
+ingress/explorable1.title:
+  source: 0j5gur
+  linted: k9jlw6
+  text: Ingress 让多个网站共用一个地址
+ingress/explorable1.caption:
+  source: bffask
+  linted: lfu3q1
+  text: 两个网站的访客先经过同一个负载均衡器，再到达节点端口。
+ingress/explorable1.alt:
+  source: 7mme0d
+  linted: r5ziur
+  text: 发往 api.example 和 blog.example 的请求经过同一个负载均衡器，到达 Ingress 控制器的代理，再由它发给各自网站的 Pod。如果只用 Service，所有请求都会落到 API 上。
+ingress/explorable1.controls.entry.label:
+  source: nmd0xm
+  linted: c80uzh
+  text: 入口
+ingress/explorable1.results.0.text:
+  source: nclhb5
+  linted: cnykj3
+  text: '**博客的请求落到了 API 上**，因为四层读不到主机名。'
+ingress/explorable1.results.1.text:
+  source: vkzzi7
+  linted: 4ceinu
+  text: '**每个请求都到了自己的网站**，因为代理会读取主机名，再按 Ingress 转发。'
 all-four-layers-in-one-request:
-  source: m4afen
-  linted: 5scz3a
+  source: 8es2v4
+  linted: 5xwny7
   text: |-
     ## 大型网站：二层、三层与 LVS
 
-    一个代理不够用怎么办？外部负载均衡器可以把连接分散给多个代理。没有云平台时，可以用 Linux 内核自带的 [**LVS**](./lvs.mdx)。
+    如果一个代理不够用，外部负载均衡器可以把连接分散给多个代理。没有云平台时，可以用 Linux 内核自带的 [**LVS**](./lvs.mdx)。
 
-    几台 LVS 机器又可以共用一个地址。这样，路由器就有几条等价路由通往该地址，按 IP 地址从中选一条，这就是三层的 [**ECMP**](./lvs.mdx#bgp)（等价多路径）（000-68）。如果物理链路也跑满了，二层的 [**bond**](./lvs.mdx#bond-two-links)（链路聚合）能把几条链路当作一条来用，按硬件地址（MAC 地址）选择走哪条（000-67）。可见，一个请求可能要在四个层次上做负载均衡。
+    几台 LVS 机器又可以共用一个地址。这样，路由器就有几条等价路由通往该地址，按 IP 地址从中选一条，这就是三层的 [**ECMP**](./lvs.mdx#bgp)（等价多路径）（000-68）。二层的 [**bond**](./lvs.mdx#bond-two-links)（链路聚合）则按硬件地址（MAC 地址）从几条链路中选一条（000-67）。可见，一个请求可能要在四个层次上做负载均衡。
 troubleshooting:
   source: a2b7kh
   linted: bcuyol

@@ -60,12 +60,12 @@ meta.description:
   linted: vo9ysu
   text: '**源地址变了**，节点改一次，网关再改一次。'
 same-node:
-  source: 3scy5q
-  linted: erlgol
+  source: pfdop2
+  linted: qawt72
   text: |-
     ## 同节点的 Pod 之间：网桥与 ARP
 
-    先从最短的一段路说起。Pod 有自己的**网络命名空间**（network namespace），里面有自己的地址和端口（003-35），所以 `localhost` 只通向 Pod 自己。要到达隔壁的 Pod，数据包得从 veth pair 出去，[网络插件](./cni.mdx)已经把它接在了节点的网桥上。
+    Pod 有自己的**网络命名空间**（network namespace），里面有自己的地址和端口（003-35），所以 `localhost` 只通向 Pod 自己。要到达隔壁的 Pod，数据包得从 veth pair 出去，[网络插件](./cni.mdx)已经把它接在了节点的网桥上。
 
     但网桥不按 IP 地址投递，而是按 **MAC 地址**，也就是接口的硬件地址。发送方不知道邻居的 MAC 地址，于是先用 **ARP**（地址解析协议）询问网桥上的所有 Pod。
 
@@ -73,7 +73,7 @@ same-node:
 
     如果没有哪个接口拥有这个地址，数据包就发不出去。有的话，Pod 会把应答存进 **ARP 缓存**，下一个数据包就能立即发出。
 
-    为了亲眼看看，我们在 `worker-1` 上运行 `web` 和 `near`，再在 `worker-2` 上运行 `api` 并给它建一个 Service，留待后用。然后让 `web` 访问邻居，并列出缓存：
+    我们在 `worker-1` 上运行 `web` 和 `near`，再在 `worker-2` 上运行 `api` 并给它建一个 Service，留待后用。然后让 `web` 访问邻居，并列出缓存：
 
     [[2]]
 
@@ -113,201 +113,95 @@ same-node/explorable1.results.0.text:
   linted: s7jd93
   text: '**`near` 回复了自己的 MAC 地址**，网桥随后把请求原样送达。'
 across-nodes:
-  source: 2hzfk0
-  linted: vnn5pt
+  source: jqsuyy
+  linted: ebpwpa
   text: |-
     ## 跨节点的 Pod 之间：路由与 VXLAN
 
-    如果对方不在这个网桥上呢？发送方就把数据包交给节点，由节点按目的地址查路由。节点都在同一个子网时，路由直接指向对方的节点即可。
+    如果对方 Pod 在别的节点上，发送方就把数据包交给节点，由节点查路由。节点都在同一个子网时，路由直接指向对方的节点即可。
 
-    可要是中间隔着路由器，它通常对 Pod 一无所知，会把数据包丢弃。因此，许多插件会建立[覆盖网络](./cni.mdx#overlay)。这时路由通向一条 **VXLAN**（虚拟扩展局域网）隧道，比如 Flannel 的接口 `flannel.1`，隧道把数据包装进另一个数据包里。
+    要是中间隔着路由器，它并不认识 Pod，所以这时路由会通向一条 **VXLAN**（虚拟扩展局域网）隧道，比如 Flannel 的 `flannel.1`。这种[覆盖网络](./cni.mdx#overlay)把数据包装进另一个数据包，发往对方的节点。
+
+    隧道靠**转发数据库**（forwarding database）找到那个节点，网络插件在其中把各节点隧道接口的 MAC 地址对应到该节点的 IP 地址。我们的节点用不着隧道，不过可以建一条，再写入这样一个表项：
 
     [[1]]
 
-    外层数据包该发给谁，隧道是怎么知道的？网络插件会填写一个**转发数据库**（forwarding database），把各节点隧道接口的 MAC 地址对应到该节点的 IP 地址。我们的节点用不着隧道，不过可以建一条，再写入这样一个表项：
+    `dst` 就是外层的目的地址，这里是 `worker-2`，由它拆掉外层。无论走不走隧道，服务端看到的都是客户端自己的地址，因为[网络模型](./network-model.mdx#the-three-rules)不允许在 Pod 之间做网络地址转换（**NAT**）（003-49）。
 
     [[2]]
-
-    `dst` 就是外层的目的地址，这里是 `worker-2`，它拆掉外层，再把数据包送达。无论走不走隧道，服务端看到的都是客户端自己的地址，因为[网络模型](./network-model.mdx#the-three-rules)不允许在 Pod 之间做网络地址转换（**NAT**）（003-49）。
-
-    [[3]]
-across-nodes/explorable1.title:
-  source: xnul5b
-  linted: 5a8u7j
-  text: 跨节点时，数据包外面再套一层
-across-nodes/explorable1.caption:
-  source: 4t7gp8
-  linted: mydpa0
-  text: 两个节点都有通往对方 Pod 的路由，但中间的路由器只认识节点。
-across-nodes/explorable1.alt:
-  source: c45yz1
-  linted: rqn5vk
-  text: worker-1 把发往 api 的数据包装进发往 worker-2 的数据包，经过路由器之后再拆开。没有隧道，路由器就把它丢弃。没有路由器，一条路由就够了。
-across-nodes/explorable1.controls.path.label:
-  source: m6hn3w
-  linted: buyx3x
-  text: 路径
-across-nodes/explorable1.controls.path.options.0.label:
-  source: rvmjd7
-  linted: 8p82i1
-  text: 直连
-across-nodes/explorable1.controls.path.options.1.label:
-  source: 8v3htj
-  linted: l3vden
-  text: 路由器
-across-nodes/explorable1.controls.path.options.2.label:
-  source: 2dr6oz
-  linted: deq3dj
-  text: 路由器加 VXLAN
-across-nodes/explorable1.pictures.0.map.4.label:
-  source: uvn5tg
-  linted: r0ygyf
-  text: 路由器
-across-nodes/explorable1.pictures.0.tables.0.label:
-  source: eij163
-  linted: dtzy2a
-  text: 通往 api 的路由
-across-nodes/explorable1.pictures.0.tables.0.note:
-  source: d6sm63
-  linted: qt565h
-  text: 经隧道
-across-nodes/explorable1.results.0.text:
-  source: rs81us
-  linted: 49nxdq
-  text: '**路由器丢弃了数据包**，因为它没有通往 Pod 地址的路由。'
-across-nodes/explorable1.results.1.text:
-  source: sq2j2s
-  linted: 6qj2x3
-  text: '**一条路由就够了**，因为 `worker-1` 能把数据包直接交给 `worker-2`。'
-across-nodes/explorable1.results.2.text:
-  source: x19apr
-  linted: kcjey9
-  text: '**`worker-1` 封装，`worker-2` 解封装**。里面的 Pod 地址始终不变。'
 netfilter:
-  source: 26e4gz
-  linted: eeoq8j
+  source: hhl8yf
+  linted: ecsouz
   text: |-
     ## 节点在哪里改写数据包：netfilter
 
-    Pod 不断创建和销毁，所以客户端改为访问 Service 的 **ClusterIP**（003-69）。这正是那个不属于任何机器的地址，也没有路由通向它。只有在途中被改写，数据包才到得了。
+    Pod 不断创建和销毁，所以客户端改为访问 Service 的 **ClusterIP**（003-69）。这个地址不属于任何机器，所以只有在途中被改写，数据包才到得了。
 
-    这是 **netfilter** 的工作。它是 Linux 内核的一部分，能改写或丢弃经过的数据包（003-77）。在数据包途经的几个固定位置，它会查阅一份规则列表，这种列表称为**链**（chain）。
+    这是 **netfilter** 的工作。它是 Linux 内核的一部分，能改写或丢弃经过的数据包（003-77）。在数据包途经的几个固定位置，它会查阅一份规则列表，这种列表称为**链**（chain）：节点选择路由之前查 `PREROUTING`，之后查 `POSTROUTING`。
+
+    下图中，`web` 向 ClusterIP `10.96.0.80` 发送数据包。蓝色路径上，`PREROUTING` 里有针对这个地址的规则，红色路径上则没有。
 
     [[1]]
 
-    路由取决于目的地址，所以改写目的地址的规则必须排在路由之前。对 Pod 的数据包来说，就是在 `PREROUTING`。节点自己的数据包不经过这条链，所以要在 `OUTPUT` 里再写一条同样的规则。两种数据包最后都经 `POSTROUTING` 离开。
+    路由取决于目的地址，所以这条规则必须排在路由之前。节点自己的数据包不经过 `PREROUTING`，因此要在 `OUTPUT` 链里再写一条同样的规则。
 netfilter/explorable1.title:
-  source: o9t4l3
-  linted: cd0rro
-  text: Service 的地址不属于任何机器
-netfilter/explorable1.caption:
-  source: ld80e8
-  linted: sm8tfl
-  text: 节点先查一条规则链，再选路由，然后查另一条链。目前还没有规则能匹配。
+  source: cpef6d
+  linted: otvbdl
+  text: 规则改了目的地址，路由也随之改变
 netfilter/explorable1.alt:
-  source: z4rjix
-  linted: 1pepfy
-  text: Pod 的数据包经过 PREROUTING，节点自己的数据包经过 OUTPUT。两者随后都走默认路由，原样通过 POSTROUTING，最后在路由器那里丢失。
-netfilter/explorable1.controls.sender.label:
-  source: vyjb1u
-  linted: btpg7s
-  text: 发送方
-netfilter/explorable1.controls.sender.options.0.label:
-  source: apu627
-  linted: 1scpoc
-  text: web
-netfilter/explorable1.controls.sender.options.1.label:
-  source: wf8m5m
-  linted: y69sa2
-  text: 节点自己
-netfilter/explorable1.pictures.0.aliases.0.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
+  source: aiqrxh
+  linted: '53e868'
+  text: PREROUTING 中的规则把 ClusterIP 换成 api 的地址，于是路由通向 worker-2。没有这条规则，数据包就会发往路由器，随后丢失。
+netfilter/explorable1.controls.hop.label:
+  source: iz98tv
+  linted: znwti2
+  text: 数据包的位置
 netfilter/explorable1.pictures.0.map.4.label:
   source: uvn5tg
   linted: r0ygyf
   text: 路由器
-netfilter/explorable1.pictures.0.tables.0.note:
-  source: 0bf257
-  linted: a3evpj
-  text: 无匹配
-netfilter/explorable1.pictures.0.tables.1.label:
-  source: no2ap7
-  linted: aqdlme
-  text: 2. 路由
-netfilter/explorable1.pictures.0.tables.2.note:
-  source: 7e6apc
-  linted: bt2t9t
-  text: 无改动
 netfilter/explorable1.results.0.text:
-  source: ujm8uk
-  linted: 053dv2
-  text: '**丢了，因为 10.96.0.80 不属于任何机器**。`PREROUTING` 里要是有规则，就能改写这个目的地址。'
+  source: 70hke9
+  linted: p190y5
+  text: 没有回包
 netfilter/explorable1.results.1.text:
-  source: ipcxm4
-  linted: 27105t
-  text: '**同样丢了**。节点自己的数据包不经过 `PREROUTING`，所以那条规则要写在 `OUTPUT` 里。'
+  source: nm7t90
+  linted: dvjlup
+  text: 没有机器用这个地址
+netfilter/explorable1.results.2.text:
+  source: 7x568d
+  linted: jrjxoq
+  text: 目的地址已是 Pod
+netfilter/explorable1.results.3.text:
+  source: zbt31o
+  linted: axvrl9
+  text: 路由到它的节点
+netfilter/explorable1.results.4.text:
+  source: 79u0ls
+  linted: t7ks1f
+  text: 已送达
 dnat:
-  source: pe3cgf
-  linted: iw1oqz
+  source: r1ry4e
+  linted: 0ge93f
   text: |-
     ## Pod 到 Service：kube-proxy 与 DNAT
 
-    这条规则是谁写的？是每个节点上的 kube-proxy，Service 或它的 Pod 一有变化，它就更新规则（003-79）。它不在数据包的路径上，所以即使它停了，规则也照样生效，只是不再更新。
-
-    [[1]]
+    这些规则由每个节点上的 kube-proxy 写入，Service 或它的 Pod 一有变化，它就更新规则（003-79）。它不在数据包的路径上，所以即使它停了，规则也照样生效，只是不再更新。
 
     kube-proxy 默认使用 **iptables**，改写地址的规则都在其中的 `nat` 表里。`api` 这个 Service 的第一条和最后一条规则如下：
 
-    [[2]]
+    [[1]]
 
     一条规则先写所在的链，再写条件，`-j` 之后是动作。第一条用 `-d` 匹配 ClusterIP，然后跳转到另一条链，在那里随机选出一个就绪的 Pod。最后一条仍在客户端的节点上，它把目的地址换成该 Pod 的地址和 `targetPort`，称为目的地址转换，即 **DNAT**（003-95）。
 
-    [[3]]
-dnat/explorable1.title:
-  source: ratg32
-  linted: 7zfqiz
-  text: DNAT 替换目的地址
-dnat/explorable1.caption:
-  source: k7bbhi
-  linted: cp33zs
-  text: 选路由之前，kube-proxy 的规则先把 ClusterIP 换成某个 Pod 的地址。
-dnat/explorable1.alt:
-  source: m841dy
-  linted: c6v9y1
-  text: 在 worker-1 上，一条规则把 ClusterIP 换成 Service 后端 Pod 的地址。后端是 api 时，路由通向 worker-2；是 near 时，路由通向网桥。
-dnat/explorable1.controls.backend.label:
-  source: 0f4mma
-  linted: ibyd4a
-  text: Service 选中
-dnat/explorable1.pictures.0.aliases.0.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
-dnat/explorable1.pictures.0.tables.1.label:
-  source: no2ap7
-  linted: aqdlme
-  text: 2. 路由
-dnat/explorable1.pictures.0.tables.1.note:
-  source: npb3hs
-  linted: ddwse9
-  text: 经网桥
-dnat/explorable1.results.0.text:
-  source: a56429
-  linted: dhadkp
-  text: '**客户端自己的节点改写了目的地址**。此后，它就是两个 Pod 之间的普通数据包了。'
-dnat/explorable1.results.1.text:
-  source: wa11lg
-  linted: a9e9l9
-  text: '**kube-proxy 更新了规则**，所以同一个 ClusterIP 现在经网桥通向 `near`。'
+    [[2]]
 conntrack:
-  source: 3iop5s
-  linted: b5onc7
+  source: z7sf33
+  linted: nulwg9
   text: |-
     ## 回包：conntrack
 
-    DNAT 又带来一个新问题。Pod 用自己的地址回包，可客户端访问的是 ClusterIP，来自其他地址的回包它一概拒收（003-100）。
+    DNAT 带来了一个问题。Pod 用自己的地址回包，可客户端访问的是 ClusterIP，来自其他地址的回包它一概拒收（003-100）。
 
     [[1]]
 
@@ -317,7 +211,7 @@ conntrack:
 
     第一组 `src` 和 `dst` 是 `web` 发出的原始请求，第二组是节点预期从 Pod 收到的回包。这个回包经过 netfilter 时，节点就把源地址改回 ClusterIP（003-101）。后续的数据包也按表项处理，不再查 `nat` 表的规则，所以一条连接始终连着同一个 Pod。
 
-    `[ASSURED]` 表示连接已经建立。如果是 `[UNREPLIED]`，就说明 conntrack 只见到了请求：可能是请求丢了，可能是回包丢了，也可能是回包绕过了 netfilter。哪些数据包经过 netfilter，取决于内核设置：`sysctl net` 列出这些设置，`sysctl -w NAME=VALUE` 修改其中一项。
+    `[ASSURED]` 表示连接已经建立。如果是 `[UNREPLIED]`，就说明 conntrack 只见到了请求：要么是丢了包，要么是回包绕过了 netfilter。哪些数据包经过 netfilter，取决于内核设置：`sysctl net` 列出这些设置，`sysctl -w NAME=VALUE` 修改其中一项。
 
     [[3]]
 conntrack/explorable1.title:
@@ -361,8 +255,8 @@ conntrack/explorable1.results.1.text:
   linted: oi5705
   text: '**回包来自 ClusterIP**，所以 `web` 并不知道是哪个 Pod 回的。'
 dns:
-  source: pq1bqq
-  linted: 2btiip
+  source: qmvgfs
+  linted: l4p99r
   text: |-
     ## 从域名到地址：DNS 与 ndots
 
@@ -372,48 +266,18 @@ dns:
 
     第一行是**搜索域列表**（search list）。客户端依次加上各个后缀，直到查到存在的域名。第一个后缀里是 Pod 自己的命名空间，所以 `api` 查一次就够了；别处的 Service 则要在域名里写上它的命名空间，比如 `api.billing`。
 
-    可是客户端分不清域名是短的还是完整的，只好猜：点的个数少于 `ndots`，就先过一遍列表。就连 `api` 的完整域名也只有四个点。
+    可是客户端分不清域名是短的还是完整的，只好猜：点的个数少于 `ndots`，就先过一遍列表。`example.com` 会先按 `example.com.default.svc.cluster.local` 查询，前后[白查三次](/explore/search-list/)，每次得到的都是 NXDOMAIN（域名不存在）。就连 `api` 的完整域名也只有四个点。
+
+    不想让客户端猜，就在完整域名的末尾加一个点。`example.com.` 是**绝对域名**，只按原样查询一次。
 
     [[2]]
-
-    `example.com` 这样的外部域名同样要白查三次。不想让客户端猜，就在完整域名的末尾加一个点。`example.com.` 是**绝对域名**，只按原样查询一次。
-
-    [[3]]
-dns/explorable1.title:
-  source: vpnter
-  linted: v74g87
-  text: 访问之前，客户端先解析域名
-dns/explorable1.caption:
-  source: 3024xy
-  linted: ybsfbs
-  text: 客户端逐个尝试后缀，直到 CoreDNS 查到为止。NXDOMAIN 表示没有这个域名。
-dns/explorable1.alt:
-  source: rc0h4a
-  linted: 5y2g9c
-  text: 使用 api 的完整域名时，带后缀的三次查询都失败了，第四次才返回 ClusterIP。短域名只需查询一次。
-dns/explorable1.controls.host.label:
-  source: upmyp3
-  linted: if145p
-  text: web 访问
-dns/explorable1.pictures.0.aliases.0.label:
-  source: 8ta2zd
-  linted: gpuc3t
-  text: Service
-dns/explorable1.results.0.text:
-  source: h4kmb6
-  linted: g7g7qa
-  text: '**查询一次就够了**，因为第一个后缀正好补全了域名。'
-dns/explorable1.results.1.text:
-  source: uajwog
-  linted: t0a4pl
-  text: '**白查了三次**。第四次才按原样查询，得到 ClusterIP。'
 snat:
-  source: 6yfbtw
-  linted: 5u1ww7
+  source: gdp33j
+  linted: dyoy88
   text: |-
     ## Pod 到互联网：SNAT 与地址伪装
 
-    `web` 拿到外部服务器的地址后，数据包就会沿默认路由发过去。这回麻烦出在源地址上，因为互联网上没有返回 Pod 的路由。
+    发往外部服务器的数据包走默认路由。这回麻烦出在源地址上，因为互联网上没有返回 Pod 的路由。
 
     所以节点把源地址换成自己的地址，回包时再由 conntrack 还原。这就是源地址转换，即 **SNAT**；如果用的是出接口的地址，就叫**地址伪装**（masquerading）（003-129）。在云上，连节点的地址也是私有的，所以网关还会再换一次源地址。合作方要在防火墙上放行的，就是这个公网地址。
 
@@ -489,8 +353,8 @@ snat/explorable1.results.2.text:
   linted: 9tvpxr
   text: '**只有 `MASQUERADE` 匹配**。节点替换了源地址，网关又换了一次。'
 way-in:
-  source: tzaata
-  linted: px4y34
+  source: ccm95o
+  linted: kjh1x1
   text: |-
     ## 互联网到 Pod：LoadBalancer 与 Ingress
 
@@ -498,7 +362,7 @@ way-in:
 
     负载均衡器选出一个健康的节点，通常转发到 Service 的节点端口，这个端口在每个节点上都开着。那里同样没有进程在监听，而是由节点上的规则选出 Pod 并做 DNAT，与处理 ClusterIP 一样。
 
-    这个 Pod 往往是 [Ingress 控制器](./load-balancing.mdx#ingress)，它读取请求的主机名和路径，据此选择应用（003-142）。如果没有哪个 Ingress 匹配这个主机名，它通常会返回 404。
+    这个 Pod 往往是 [Ingress 控制器](./load-balancing.mdx#ingress)，它读取请求的主机名和路径，据此选择应用（003-142）。如果没有哪个 Ingress 匹配，它通常会返回 404。
 
     [[1]]
 
@@ -727,8 +591,8 @@ quiz:
 
     [[1]]
 summary:
-  source: bmu6ah
-  linted: 9gl3qb
+  source: 0gwip9
+  linted: x0c1t5
   text: |-
     ## 面试题
 

@@ -28,8 +28,8 @@ meta.description:
   linted: o1ijwd
   text: 两个容器同在一个 Pod，却**只有 `updater` 有这个文件**。
 a-pod-is-a-small-host:
-  source: um9vv7
-  linted: zxcsgz
+  source: a6bo8s
+  linted: qycitc
   text: |-
     ## localhost 与网络命名空间
 
@@ -83,30 +83,6 @@ one-address-means-one-set-of-ports:
     后到的进程只能换一个端口。API 服务器不知道进程会打开哪些端口，所以没法提醒你。边车容器如果因此崩溃，还会连累 nginx 收不到 Service 的流量，因为只有所有容器都就绪，Pod 才算就绪。
 
     [[2]]
-one-address-means-one-set-of-ports/explorable1.title:
-  source: sl68ye
-  linted: 5g5p3i
-  text: 共用网络，80 端口就只有一个
-one-address-means-one-set-of-ports/explorable1.caption:
-  source: 80fgkr
-  linted: ivcwc4
-  text: '`server` 已经占用了 80 端口，现在 `updater` 也要打开一个端口。'
-one-address-means-one-set-of-ports/explorable1.alt:
-  source: uvoszh
-  linted: qz4t25
-  text: updater 想用 server 已经占用的 80 端口，结果崩溃了。改用 82 端口，两个容器都能运行。
-one-address-means-one-set-of-ports/explorable1.controls.second.label:
-  source: 74szd1
-  linted: tlrdso
-  text: updater 的端口
-one-address-means-one-set-of-ports/explorable1.results.0.text:
-  source: 6a6prm
-  linted: zz23j7
-  text: '**后打开端口的容器崩溃了**，因为端口属于整个 Pod，而且已被占用。'
-one-address-means-one-set-of-ports/explorable1.results.1.text:
-  source: xtyme9
-  linted: 063gr3
-  text: '**两个容器都在运行**，地址同是 Pod 的地址，端口各用各的。'
 volumes-are-shared-by-choice:
   source: dvcsyv
   linted: k5yp68
@@ -207,46 +183,18 @@ what-a-restart-keeps/explorable1.results.1.text:
   linted: hw13b3
   text: '**什么都没留下**。新 Pod 换了地址，卷也是空的。'
 shared-memory:
-  source: jbp15t
-  linted: 0sifui
+  source: cz5lst
+  linted: 23c7sf
   text: |-
     ## 主机名与共享内存：UTS 和 IPC
 
-    既然这些容器就像同一台主机上的进程，这台主机叫什么名字？
+    两个容器的主机名都是 Pod 的名称，因为它们共用保存主机名的 **UTS** 命名空间（得名于 UNIX 分时系统）（000-47）。这个主机名只有在该 Pod 内部才能解析。
 
-    [[1]]
-
-    两者的主机名都是 Pod 的名称，因为它们共用保存主机名的 **UTS** 命名空间（得名于 UNIX 分时系统）（000-47）。这个主机名只有在该 Pod 内部才能解析。
-
-    同一台主机上的进程还能通过共享内存交换数据，省去复制。所以 Pod 内的容器也共用 **IPC 命名空间**，用于进程间通信（000-46）。Linux 还会把共享内存呈现为某个目录下的文件，即使不用卷，运行时也会让这些容器共用该目录。
+    它们还共用负责进程间通信的 **IPC 命名空间**，所以能通过共享内存交换数据，省去复制（000-46）。Linux 还会把共享内存呈现为某个目录下的文件，即使不用卷，运行时也会让这些容器共用该目录。
 
     在接下来的清单里，YAML 的 `|` 把下面缩进的各行合成一段文本，这里是一个 shell 脚本。
 
-    [[2]]
-shared-memory/explorable1.title:
-  source: pvwxvi
-  linted: 0pfp2b
-  text: 同一个主机名，同一块共享内存
-shared-memory/explorable1.caption:
-  source: jqturx
-  linted: ul357x
-  text: 这次没有卷，`updater` 把价格放进了所在 IPC 命名空间的共享内存。
-shared-memory/explorable1.alt:
-  source: 4pyr2f
-  linted: 9w9q0r
-  text: 在同一个 Pod 里，两个容器的主机名都是 Pod 的名称，server 也能读到 updater 的共享内存。分在两个 Pod 里，主机名不同，共享内存也读不到。
-shared-memory/explorable1.controls.together.label:
-  source: zgsecw
-  linted: ahml65
-  text: 同一 Pod
-shared-memory/explorable1.results.0.text:
-  source: me78nw
-  linted: zj67yx
-  text: '**主机名和共享内存都是 Pod 自带的**。主机名就是 Pod 的名称，`server` 也读到了共享内存里的内容。'
-shared-memory/explorable1.results.1.text:
-  source: vca4x2
-  linted: e226xb
-  text: '**两个 Pod 就像两台主机**。主机名不同，`server` 也读不到另一个 Pod 的内存。'
+    [[1]]
 processes-are-private-unless-you-share-them:
   source: onn56o
   linted: dtq01u
@@ -314,99 +262,57 @@ the-sandbox-holds-the-pod-together/explorable1.results.0.text:
   linted: o43py5
   text: '**两个容器都退出又重启了，IP 地址却没变**，因为 pause 容器一直在运行。'
 one-pod-or-two:
-  source: 6vioys
-  linted: cg1l08
+  source: wtjf1b
+  linted: aiawqx
   text: |-
     ## 一个 Pod 还是两个？
 
-    既然能共享这么多，何不把存价格的数据库也放进这个 Pod？因为 Kubernetes 的调度、扩缩容和替换都以整个 Pod 为单位（001-72、001-73、001-74）。三个容器的 CPU 和内存[资源请求](./resources.mdx)加在一起，必须有一个节点容得下。nginx 有三个副本，就会有三个数据库。
+    既然能共享这么多，何不把网店的队列和数据库也放进这个 Pod？因为 Kubernetes 的调度、扩缩容和替换都以整个 Pod 为单位（001-72、001-73、001-74）。下图中，一次发布刚刚替换了 `server` 的 Pod。updater 会重新写入价格供顾客查看，`queue` 和 `database` 的数据却都只有自己手里那一份。
 
     [[1]]
 
-    所以，只有紧密耦合的容器才适合放在一起（000-37）：
+    所以，这个 Pod 装到 `updater` 为止就好。Pod 里所有容器的 CPU 和内存[资源请求](./resources.mdx)加在一起，节点必须容得下。如果把数据库也放进去，nginx 有三个副本，就会有三个数据库。
 
-    | 容器需要 | 做法 |
-    | --- | --- |
-    | 相同的本地文件，或者 `localhost`（比如为了拦截流量） | 同一个 Pod |
-    | 不同的副本数 | 不同的 Pod |
-    | 在对方发生故障或被替换时继续工作 | 不同的 Pod |
-
-    如果它们在不同节点上也能工作，就各用一个 Pod，通过 Service 通信。正因如此，大多数 Pod 只有一个容器（001-34）。
+    只有通过本地文件或 `localhost` 紧密耦合的容器，才适合放在一起（000-37）。否则就各用一个 Pod，通过 Service 通信。大多数 Pod 只有一个容器（001-34）。
 
     [[2]]
 one-pod-or-two/explorable1.title:
-  source: bnyxvo
-  linted: c5rq4i
-  text: 同一个 Pod 里的容器同进同退
-one-pod-or-two/explorable1.caption:
-  source: cxy0xa
-  linted: 53nq8d
-  text: 我们像每次发布时那样，替换 `server` 的 Pod。`database` 会怎样？
+  source: l6dlmc
+  linted: 8vbrdx
+  text: 同一个 Pod 里的容器会一起被替换
 one-pod-or-two/explorable1.alt:
-  source: 6l48cg
-  linted: vgel0j
-  text: 在同一个 Pod 里，数据库会随 server 一起被替换，数据也就丢了。放在单独的 Pod 里，它会继续运行。
-one-pod-or-two/explorable1.controls.together.label:
-  source: zgsecw
-  linted: ahml65
-  text: 同一 Pod
+  source: f6w0ug
+  linted: f86kq6
+  text: server 的 Pod 里还有 updater 和队列，这个 Pod 一被替换，队列里的订单就丢了。数据库在单独的 Pod 里，数据得以保留。Pod 里只有 server 和 updater 时，什么都不会丢。只有 server 时，则没有价目表。
+one-pod-or-two/explorable1.controls.inside.label:
+  source: 6g2mlt
+  linted: wurie7
+  text: server 所在 Pod 的容器数
 one-pod-or-two/explorable1.results.0.text:
-  source: shwtp9
-  linted: dhjre9
-  text: '**数据库也被替换了**，数据随之丢失。应该把它放进单独的 Pod。'
+  source: biaund
+  linted: xzsi07
+  text: server 没有价格数据
 one-pod-or-two/explorable1.results.1.text:
-  source: akcpqo
-  linted: go2vfx
-  text: '**数据库继续运行**，因为被替换的只有 server 的 Pod。'
+  source: e227ca
+  linted: j7rdiu
+  text: 订单和库存都丢了
+one-pod-or-two/explorable1.results.2.text:
+  source: cac2yi
+  linted: lypp61
+  text: 订单丢了
+one-pod-or-two/explorable1.results.3.text:
+  source: yux3fe
+  linted: uj6yq4
+  text: 服务正常，数据没丢
 five-shared-resources:
-  source: ipos4f
-  linted: 8naeot
+  source: 8kx481
+  linted: l6vp7p
   text: |-
     ## Pod 共享的五种资源
 
-    现在可以回答 Pod 去掉了哪部分隔离。**网络**、**主机名**和**共享内存**（`/dev/shm`）是 Pod 自带的，**卷**和**进程**则要你明确要求才会共享（000-43）。
+    现在可以回答 Pod 去掉了哪部分隔离。**网络**、**主机名**和**共享内存**（`/dev/shm`）是 Pod 自带的，**卷**和**进程**则要你明确要求才会共享（000-43）。你可以[试试各种组合](/explore/shared-namespaces/)。
 
     [[1]]
-five-shared-resources/explorable1.title:
-  source: p4925n
-  linted: zcik9j
-  text: 容器能看到对方的哪些内容
-five-shared-resources/explorable1.caption:
-  source: bj67bq
-  linted: o8y9cw
-  text: 这里，`updater` 访问 `localhost`、发送信号，还写了一个文件。试着让 `server` 把请求、信号和文件都收到。
-five-shared-resources/explorable1.alt:
-  source: 5smppz
-  linted: kdjem7
-  text: updater 的请求经由 Pod 的网络到达 server。信号只有在共享 PID 命名空间时才能送达，文件则只能通过卷传递。分在两个 Pod 里，三样都到不了。
-five-shared-resources/explorable1.controls.together.label:
-  source: zgsecw
-  linted: ahml65
-  text: 同一 Pod
-five-shared-resources/explorable1.controls.volume.label:
-  source: cgguhf
-  linted: jxw4og
-  text: 在 `/data` 挂载卷
-five-shared-resources/explorable1.results.0.text:
-  source: 8y1jo8
-  linted: 3i8ck8
-  text: 两个 Pod 之间**什么都不共享**。请求被拒绝，信号和文件也都到不了。
-five-shared-resources/explorable1.results.1.text:
-  source: bohgu2
-  linted: 2ew0c7
-  text: '**就像一台主机**。请求、信号和文件都到达了 `server`。'
-five-shared-resources/explorable1.results.2.text:
-  source: v1j4p0
-  linted: nidvw3
-  text: '**同一份进程列表**。信号现在能送到 nginx 了，文件系统仍然各是各的。'
-five-shared-resources/explorable1.results.3.text:
-  source: cjkwuz
-  linted: 8rcb5u
-  text: '**同一个目录**。`server` 看得到卷里的文件，进程仍然互不可见。'
-five-shared-resources/explorable1.results.4.text:
-  source: z7x9h3
-  linted: wsm003
-  text: '**同一个网络**。`updater` 通过 `localhost` 就能访问 server，但进程和文件都不共享。'
 init-containers:
   source: 6gutwz
   linted: 49ofg8

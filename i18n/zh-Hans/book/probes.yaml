@@ -61,21 +61,21 @@ liveness-should-this-container-be-restarted/explorable1.title:
   linted: vyp02x
   text: 存活探针统计连续失败的次数
 liveness-should-this-container-be-restarted/explorable1.caption:
-  source: 6pgri4
-  linted: 4w5jn9
-  text: 每个爱心代表一次成功的探测。`wiki` 卡顿了三次，但从未卡死。
+  source: dyni9e
+  linted: zhap70
+  text: 每个爱心代表一次成功的探测。`wiki` 先是卡顿了一下，后来卡死了。
 liveness-should-this-container-be-restarted/explorable1.alt:
-  source: aetztb
-  linted: x32txy
-  text: 三次短暂的卡顿各让一次探测失败，下一次成功后计数清零。阈值为 1 时，每次卡顿都会导致容器被杀死，重启期间请求失败。
+  source: l45vdk
+  linted: 601u7t
+  text: 短暂的卡顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，于是容器被杀死，随后恢复服务。阈值为 1 时，卡顿也会导致容器被杀死。
 liveness-should-this-container-be-restarted/explorable1.results.0.text:
-  source: jg41pf
-  linted: d4xy48
-  text: '**每卡顿一次，容器就被杀死一次**，因为现在失败一次就够了。'
+  source: z03pnk
+  linted: ipc42k
+  text: '**卡顿一下，容器也被杀死了**，因为现在失败一次就够了。'
 liveness-should-this-container-be-restarted/explorable1.results.1.text:
-  source: m8psqo
-  linted: 7c8q7g
-  text: '**失败了三次，但不是连续的**。每次成功都会让计数清零，所以容器没有被杀死。'
+  source: 96spgb
+  linted: ynz5od
+  text: '**只有卡死才会导致重启**。卡顿之后，探测一成功，计数就清零了。'
 how-long-detection-takes:
   source: bmhq5z
   linted: 7dck16
@@ -118,24 +118,24 @@ how-long-detection-takes/explorable1.results.1.text:
   linted: 2z9pny
   text: '**没有请求失败**。响应虽然慢，探针都等到了。'
 startup-has-it-finished-starting:
-  source: m70f7m
-  linted: 73hubf
+  source: rp3tvg
+  linted: 9mwx4o
   text: |-
     ## 启动探针：保护启动慢的应用
 
-    应用打开端口之前，超时时间再长也没用，因为连接被拒绝，探测立刻就失败了。假如 wiki 的内容多了，启动变得很慢：
+    应用打开端口之前，超时时间再长也没用，因为连接被拒绝，探测立刻就失败了。假如 wiki 启动很慢：
 
     [[1]]
 
-    可以调大 `failureThreshold`，但每次卡死都会拖得更久。也可以用 `initialDelaySeconds` 推迟第一次探测，但即使容器很快启动，整段延迟里也没有任何检查。
+    调大 `failureThreshold`，每次卡死都会拖得更久。`initialDelaySeconds` 能推迟第一次探测，但即使容器很快启动，整段延迟里也没有任何检查。
 
     **启动探针**（startup probe）给启动过程单独设一个时限，这两个问题就都没有了（002-56）。容器每次启动，它都反复探测，直到第一次成功，才交给其他探针。
 
-    启动过程也可能卡死，所以不能一直等下去。失败 `failureThreshold` 次后，kubelet 就杀死容器（002-57），因此 `periodSeconds` × `failureThreshold` 就是**启动时限**。
+    启动过程也可能卡死，所以失败 `failureThreshold` 次后，kubelet 就杀死容器（002-57），因此 `periodSeconds` × `failureThreshold` 就是**启动时限**。下图中每 3 秒探测一次，每个圆环代表剩余的一次机会。
 
     [[2]]
 
-    一般按最长启动耗时的两倍来设：
+    没用完的时限不会造成任何延迟，所以可以按最长启动耗时的两倍左右来设：
 
     [[3]]
 startup-has-it-finished-starting/explorable1.title:
@@ -155,73 +155,47 @@ startup-has-it-finished-starting/explorable1.results.0.text:
   linted: 2ey0mt
   text: '**始终无法提供服务**。启动需要 40 秒，kubelet 却在 <<firstSigterm>> 秒时就杀死容器，一遍又一遍。'
 startup-has-it-finished-starting/explorable2.title:
-  source: 8mi8p9
-  linted: copjmi
-  text: 启动探针让存活探针先等着
-startup-has-it-finished-starting/explorable2.caption:
-  source: jc1xzr
-  linted: s04zi4
-  text: 启动还是那么慢，但加了每 3 秒一次的启动探针。每个圆圈代表一次剩余的探测机会。
+  source: sz9sid
+  linted: 5geozl
+  text: 启动时限必须长于启动耗时
 startup-has-it-finished-starting/explorable2.alt:
-  source: 691v6e
-  linted: 75sijj
-  text: 启动探针失败期间，存活探针暂停。40 秒后启动探针成功，wiki 开始提供服务，存活探针接手。时限只有 30 秒时，每次启动都会被启动探针杀死。
-startup-has-it-finished-starting/explorable2.controls.attempts.label:
+  source: sxtx2d
+  linted: 681znv
+  text: wiki 启动需要 40 秒，其间存活探针暂停。时限不超过 30 秒时，容器每次启动都会因启动探针失败而被杀死。时限达到 45 秒或更长时，启动探针成功，存活探针接手。
+startup-has-it-finished-starting/explorable2.controls.budget.label:
   source: 3cwrqb
   linted: efemzo
   text: 启动时限
-startup-has-it-finished-starting/explorable2.controls.attempts.options.0.label:
-  source: sf66e8
-  linted: fuptkx
-  text: 30 秒
-startup-has-it-finished-starting/explorable2.controls.attempts.options.1.label:
-  source: lqi6w1
-  linted: 30i7m7
-  text: 90 秒
+startup-has-it-finished-starting/explorable2.controls.budget.format:
+  source: odhkaj
+  linted: btnxlv
+  text: <<value>> 秒
 startup-has-it-finished-starting/explorable2.results.0.text:
-  source: k7jx11
-  linted: lmheo6
-  text: '**时限太短**，这回是启动探针失败，导致容器被杀死。'
+  source: 38bu6y
+  linted: mpxyem
+  text: 每次启动都被杀死
 startup-has-it-finished-starting/explorable2.results.1.text:
-  source: gy7u86
-  linted: uhw55c
-  text: '**<<servesAfter>> 秒后开始提供服务**，存活探针随即接手。剩余的时限不会造成任何延迟。'
+  source: oh2cuj
+  linted: eu3n2u
+  text: 启动完成
 events:
-  source: cl4ozu
-  linted: 53km5t
+  source: v7i0dx
+  linted: jy3st5
   text: |-
     ## 用事件排查 CrashLoopBackOff
 
-    容器反复重启，是自己崩溃了，还是被探针杀死了？我们把 `wiki.yaml` 复制一份，故意写错一处：
+    容器反复重启，是自己崩溃了，还是被探针杀死了？我们故意把路径写错：
 
     [[1]]
 
     `CrashLoopBackOff` 并不说明原因。它只表示 kubelet 正在等待下一次重启，等待时间一次比一次长，默认最长五分钟（002-16）。
 
+    kubelet 会在 Pod 的**事件**（event）中报告失败的探测，`kubectl describe pod` 也会列出这些事件。上面的 404 说明服务进程已经起来了，只是没有这个路径。至于应用那边的情况，要看 `kubectl logs`。
+
     [[2]]
-
-    要判断是不是探针造成的，就看 Pod 的**事件**（event）。kubelet 在这里报告失败的探测，`kubectl describe pod` 也会列出这些事件。上面的 404 说明服务进程已经起来了，只是没有这个路径。至于应用那边的情况，要看 `kubectl logs`。
-
-    [[3]]
-events/explorable1.title:
-  source: 5i4vec
-  linted: v3ywl6
-  text: CrashLoopBackOff 是两次重启之间的等待
-events/explorable1.caption:
-  source: jjnyry
-  linted: tmvfek
-  text: 探针请求的路径并不存在，已经导致了三次重启。
-events/explorable1.alt:
-  source: sdt9pf
-  linted: 4bxjlh
-  text: 探测得到的都是 404，每失败三次，健康的容器就被杀死一次。重启前的等待一次比一次长，其间的请求全部失败。
-events/explorable1.results.0.text:
-  source: 3xhxtj
-  linted: x2hrfj
-  text: '**等待时间从 <<firstWait>> 秒增加到 <<lastWait>> 秒**，因为容器每次重启后都会被杀死。'
 four-ways-to-check:
-  source: wtnfhm
-  linted: 89yf6y
+  source: p0b1dh
+  linted: 04z1nd
   text: |-
     ## 探测机制：httpGet、tcpSocket、grpc 和 exec
 
@@ -237,7 +211,7 @@ four-ways-to-check:
 
     [[1]]
 
-    端口一直是通的，因为进程卡住时，内核仍会替它接受连接。所以要选必须由应用自己响应的机制，比如用 `exec` 执行数据库自带的客户端。
+    进程卡住时，内核仍会替它接受连接，所以要选必须由应用自己响应的机制，比如用 `exec` 执行数据库自带的客户端。
 
     [[2]]
 four-ways-to-check/explorable1.title:
@@ -310,12 +284,12 @@ readiness-should-this-pod-get-traffic/explorable1.results.1.text:
   linted: '203524'
   text: '**始终有一半的请求失败**，因为卡死的 Pod 仍被视为就绪。'
 what-probes-cannot-repair:
-  source: rmhi2e
-  linted: ptjg48
+  source: pqhqqb
+  linted: qlfhdw
   text: |-
     ## 每种探针该检查什么
 
-    只要副本不是同时出故障，切走流量就管用。但假设你想让健康检查全面些，顺便查一下数据库之类的**共享依赖**（shared dependency）。它一出故障，所有副本的探测就会同时失败。
+    只要副本不是同时出故障，切走流量就管用。但假设健康检查会查询数据库之类的**共享依赖**（shared dependency）。它一出故障，所有副本的探测就会同时失败。
 
     [[1]]
 
@@ -371,8 +345,8 @@ what-probes-cannot-repair/explorable1.results.2.text:
   linted: pog1pd
   text: '**页面都能正常打开**。探针只检查副本自身。'
 stop-a-broken-release:
-  source: ndrga7
-  linted: ovl4ge
+  source: m76ytj
+  linted: pwg24y
   text: |-
     ## 生产环境：用探针保障发布
 
@@ -386,88 +360,62 @@ stop-a-broken-release:
 
     新 Pod 始终不就绪，所以两个旧 Pod 继续提供服务。
 
-    [[3]]
-
     想调好启动慢的应用，可以把这些设置放在一起试试：
 
-    [[4]]
+    [[3]]
 stop-a-broken-release/explorable1.title:
-  source: r6ohb0
-  linted: b1y4uu
-  text: 就绪探针挡住有问题的版本
-stop-a-broken-release/explorable1.caption:
-  source: 7iah7w
-  linted: bilxjt
-  text: 我们发布一个有问题的 `wiki` 版本。下方的另一个 Pod 仍在运行旧版本。
-stop-a-broken-release/explorable1.alt:
-  source: 0ufujq
-  linted: bhft41
-  text: 新 Pod 始终通不过就绪探测，所以请求仍然全部发往旧 Pod。没有这个探针，旧 Pod 会被删除，请求全部失败。
-stop-a-broken-release/explorable1.controls.probe.label:
-  source: g5ej0k
-  linted: q8vzgw
-  text: 就绪探针
-stop-a-broken-release/explorable1.results.0.text:
-  source: y0fgrc
-  linted: bo38zl
-  text: '**有问题的 Pod 接手了流量**，因为容器一启动，它就算就绪。'
-stop-a-broken-release/explorable1.results.1.text:
-  source: hg8pmf
-  linted: 3lv9kx
-  text: '**滚动更新停了下来，没有请求失败**。新 Pod 就绪之前，旧 Pod 会一直保留。'
-stop-a-broken-release/explorable2.title:
   source: 3cehh4
   linted: k6hd9t
   text: 存活探针杀死了健康的应用
-stop-a-broken-release/explorable2.caption:
+stop-a-broken-release/explorable1.caption:
   source: ir66jc
   linted: xtulht
   text: 拖动任意一个滑块，结束重启循环。再改用启动探针试试。
-stop-a-broken-release/explorable2.alt:
+stop-a-broken-release/explorable1.alt:
   source: cqvmaj
   linted: e07jpc
   text: 一个容器的时间线，标出了各次探测和发给它的请求。如果应用启动完成前探测失败的次数太多，kubelet 就会杀死它，启动又得从头开始。
-stop-a-broken-release/explorable2.controls.start.label:
+stop-a-broken-release/explorable1.controls.start.label:
   source: qgmbfu
   linted: 737q8e
   text: 启动耗时
-stop-a-broken-release/explorable2.controls.start.format:
+stop-a-broken-release/explorable1.controls.start.format:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
-stop-a-broken-release/explorable2.controls.period.label:
+stop-a-broken-release/explorable1.controls.period.label:
   source: tng9fx
   linted: ktxg8n
   text: 存活探针 periodSeconds
-stop-a-broken-release/explorable2.controls.threshold.label:
+stop-a-broken-release/explorable1.controls.threshold.label:
   source: r52g9k
   linted: j16sxm
   text: 存活探针 failureThreshold
-stop-a-broken-release/explorable2.controls.startup.label:
+stop-a-broken-release/explorable1.controls.startup.label:
   source: xpf60f
   linted: 6h8gvf
   text: 启动探针
-stop-a-broken-release/explorable2.readouts.0.label:
+stop-a-broken-release/explorable1.readouts.0.label:
   source: qg3zif
   linted: kntj53
   text: 重启次数
-stop-a-broken-release/explorable2.results.0.text:
+stop-a-broken-release/explorable1.results.0.text:
   source: 80pb0t
   linted: p5n3uq
   text: '**没有重启**。启动探针最多可以尝试 15 次，存活探针要等它成功后才开始。'
-stop-a-broken-release/explorable2.results.1.text:
+stop-a-broken-release/explorable1.results.1.text:
   source: ia6177
   linted: t5roq5
   text: '**没有重启**。应用及时完成了启动。在生产环境中，应当用启动探针为它留出这段时间。'
-stop-a-broken-release/explorable2.results.2.text:
+stop-a-broken-release/explorable1.results.2.text:
   source: yak08c
   linted: s3uqje
   text: '**勉强赶上**。kubelet 在 <<firstSigterm>> 秒后杀死了容器，但后来有一次启动刚好及时完成。'
-stop-a-broken-release/explorable2.results.3.text:
+stop-a-broken-release/explorable1.results.3.text:
   source: nhu43j
   linted: 8fou50
   text: '**反复重启**。应用只差一点就能响应，容器却在第 <<firstSigterm>> 秒被杀死了。'
-stop-a-broken-release/explorable2.results.4.text:
+stop-a-broken-release/explorable1.results.4.text:
   source: ut2736
   linted: x7anbf
   text: '**反复重启**。应用启动需要 <<start>> 秒，容器却在第 <<firstSigterm>> 秒就被杀死了。'

@@ -3,14 +3,14 @@ meta.description:
   linted: 5uab6r
   text: Pod 如何通过环境变量或 DNS 找到 Service，CoreDNS 的答案从哪里来，每种 DNS 错误意味着什么，以及旧地址会残留多久。
 (top):
-  source: 8erb68
-  linted: 79fbo1
+  source: 6z3iay
+  linted: yhvfrd
   text: |-
     同事删除了 Service `db` 又重新创建，ClusterIP 变了。有三个应用在用它：一个毫无察觉，一个失败了一阵子，还有一个一直失败，重启后才恢复。它们的清单里都没有写地址，为什么表现却不一样？
 
     [[1]]
 
-    它们都问过 `db` 在哪里，这件事叫**服务发现**（service discovery）。区别在于问的是谁，又是什么时候问的。
+    它们都问过 `db` 在哪里，这件事叫**服务发现**（service discovery）。区别在于是什么时候问的。
 (top)/explorable1.title:
   source: 4jbokk
   linted: 4o49n4
@@ -20,9 +20,9 @@ meta.description:
   linted: hrslsi
   text: 每个横条表示一个客户端手里的 `db` 地址。
 (top)/explorable1.alt:
-  source: 1z8ouc
-  linted: 7xllrd
-  text: 20 秒后，Service 换了新地址。客户端 web 立即跟上，api 又访问了一阵旧地址，worker 则一直访问旧地址。
+  source: hdbhvx
+  linted: stpqux
+  text: 20 秒后，Service 换了新地址。客户端 web 立即跟上，api 又访问了一阵旧地址，mailer 则一直访问旧地址。
 (top)/explorable1.pictures.0.rows.0.label:
   source: apu627
   linted: 1scpoc
@@ -32,9 +32,9 @@ meta.description:
   linted: v8jsxc
   text: api
 (top)/explorable1.pictures.0.rows.2.label:
-  source: mukldd
-  linted: q85ugo
-  text: worker
+  source: kjktoh
+  linted: oycp77
+  text: mailer
 (top)/explorable1.pictures.0.marks.0.label:
   source: y6quon
   linted: wvqoxd
@@ -48,12 +48,12 @@ meta.description:
   linted: 4ejkhj
   text: '**两个客户端仍在访问旧地址**，其中只有一个能恢复。'
 environment-variables:
-  source: gk3ijo
-  linted: 4rgkyc
+  source: b2fg6n
+  linted: 3itkne
   text: |-
     ## 环境变量：只在启动时给一次答案
 
-    先看始终不能恢复的 `worker`。Kubernetes 提供两种查找 Service 的方式（000-27），`worker` 用的是较老的那种。kubelet 启动容器时，会为 Pod 所在命名空间中每个有 ClusterIP 的 Service 设置**环境变量**（environment variable）（000-28）。下面就是这样一个客户端，此时 Service 的地址已经变成了 `10.96.0.90`：
+    先看始终不能恢复的 `mailer`。Kubernetes 提供两种查找 Service 的方式（000-27），`mailer` 用的是较老的那种。kubelet 启动容器时，会为 Pod 所在命名空间中每个有 ClusterIP 的 Service 设置**环境变量**（environment variable）（000-28）。Service 的地址后来变成了 `10.96.0.90`，`mailer` 里却还是这些值：
 
     [[1]]
 
@@ -61,16 +61,16 @@ environment-variables:
 
     即使应用根本没打算用这些变量，也可能因为它们出错：如果你的应用以为 `DB_PORT` 是数字，读到的却会是上面那个 URL。容器自己 `env` 下的值优先级更高；在 Pod 的 `spec` 里写上 `enableServiceLinks: false`，就不会再为你的 Service 设置这些变量。
 
-    所以应当优先用第二种方式 DNS，它不受这项设置影响。每个 Service 都有域名 `SERVICE.NAMESPACE.svc.cluster.local`，客户端随时可以查询它的地址（003-103、003-106）。[短名称](./packet.mdx#dns)也能用：在同一命名空间里写 `db`，在其他命名空间里写 `db.default`。
+    所以应当优先用第二种方式 DNS，它不受这项设置影响。每个 Service 都有域名 `SERVICE.NAMESPACE.svc.cluster.local`，客户端随时可以查询它的地址（003-103、003-106）。[短名称](./service-discovery.mdx#ndots)也能用：在同一命名空间里写 `db`，在其他命名空间里写 `db.default`。
 
     [[2]]
 coredns-and-the-corefile:
-  source: pgd439
-  linted: xbjaeq
+  source: 58fox8
+  linted: 8ekdsk
   text: |-
     ## CoreDNS：答案始终是最新的
 
-    `web` 就是这样跟上变化的：它每次建立连接前都查询域名。`dig` 是按完整域名查询的工具，刚才那个变量已经过时的客户端，用它也能得到新地址：
+    `web` 就是这样跟上变化的：它每次建立连接前都查询域名。只要去查，`mailer` 也能得到新地址。这里用的工具是 `dig`，它需要完整的域名：
 
     [[1]]
 
@@ -84,9 +84,9 @@ coredns-and-the-corefile/explorable1.title:
   linted: j9ypro
   text: 域名的后缀决定由谁应答
 coredns-and-the-corefile/explorable1.caption:
-  source: y05dri
-  linted: 2tl4rj
-  text: 再让 Pod 直接查询节点的域名服务器。
+  source: wfx3vn
+  linted: 4ypxpn
+  text: Pod 查询两个域名。试试把 CoreDNS 换成节点的域名服务器。
 coredns-and-the-corefile/explorable1.alt:
   source: 1s2nls
   linted: q8st0d
@@ -116,19 +116,23 @@ coredns-and-the-corefile/explorable1.results.1.text:
   linted: bybn5a
   text: '**两个域名都能解析**。CoreDNS 应答自己区域内的域名，把另一个转发出去。'
 what-a-pod-asks-for:
-  source: 1ppged
-  linted: hic8fo
+  source: yjqvb9
+  linted: bgx7ru
   text: |-
     ### Pod 向哪台服务器查询？dnsPolicy
 
     可见，要得到正确的答案，就得问对服务器，而服务器自己的地址没法靠查询得到。客户端中负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取这个地址。kubelet 为每个新 Pod 写这个文件，填入 CoreDNS 的 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
 
-    这是默认的 `dnsPolicy: ClusterFirst`。名为 `Default` 的策略则照搬节点的设置；设置了 `hostNetwork: true` 的 Pod 也会得到节点的设置，除非它写了 `dnsPolicy: ClusterFirstWithHostNet`。
+    | `dnsPolicy` | Pod 向谁查询 |
+    | --- | --- |
+    | `ClusterFirst`（默认） | CoreDNS；设置了 `hostNetwork: true` 时则是节点的域名服务器 |
+    | `ClusterFirstWithHostNet` | CoreDNS，即使设置了 `hostNetwork: true` |
+    | `Default` | 节点的域名服务器；这个策略并不是默认值 |
 when-the-address-changes:
-  source: 8elwkr
-  linted: i0182p
+  source: bcwrzr
+  linted: 2krlwq
   text: |-
-    ## 缓存：旧答案会保留多久
+    ## 缓存与 TTL：旧答案会保留多久
 
     还剩下 `api`。它用的是域名，也问对了服务器，却还是失败了。和许多客户端一样，它为了省时间，把答案记了下来。每条记录都有**生存时间**（time to live，TTL），这里是 30 秒，客户端可以缓存这么久。
 
@@ -142,9 +146,9 @@ when-the-address-changes/explorable1.title:
   linted: l841bz
   text: 服务器知道，客户端却不问
 when-the-address-changes/explorable1.caption:
-  source: wyk2c4
-  linted: jh0hru
-  text: CoreDNS 立刻就有了新地址。改一改客户端保留答案的时间。
+  source: weuh22
+  linted: 0o46v6
+  text: 每个箭头代表一次查询。改一改客户端保留答案的时间。
 when-the-address-changes/explorable1.alt:
   source: t5ert9
   linted: j25991
@@ -178,6 +182,10 @@ when-the-address-changes/explorable1.pictures.0.marks.0.label:
   linted: zx2a4b
   text: db 换地址
 when-the-address-changes/explorable1.pictures.0.bars.0.label:
+  source: lxyy3j
+  linted: 6kxtyn
+  text: 查询
+when-the-address-changes/explorable1.pictures.0.bars.1.label:
   source: y1i35b
   linted: 2kldq3
   text: 10.96.0.40 不通
@@ -189,11 +197,91 @@ when-the-address-changes/explorable1.results.1.text:
   source: 3jjzx1
   linted: 6zemgm
   text: '**它失败了 <<badSeconds>> 秒**，直到缓存的答案过期。'
-when-lookups-fail:
-  source: qcjv6p
-  linted: kmvqkx
+reference:
+  source: mf1tns
+  linted: vfpr4o
+  text: '## 参考：记录、搜索域列表与 Corefile'
+the-clusters-zone:
+  source: 51lmix
+  linted: b5dels
   text: |-
-    ## 生产环境：查询失败时
+    ### DNS 记录：A、无头 Service 与 SRV
+
+    | `.NAMESPACE.svc.cluster.local` 之前的名称 | 记录 | 答案 |
+    | --- | --- | --- |
+    | Service | **A** | 它的 ClusterIP，即使没有 Pod 也是如此（003-74） |
+    | [无头 Service](./load-balancing.mdx#choose-the-pods-directly) | A | 每个就绪 Pod 的地址（003-107） |
+    | `_PORT._tcp.SERVICE`，用于有名字的端口 | **SRV** | 端口号（003-108、003-202） |
+    | 没有 Service 的 Pod | 无 | `NXDOMAIN` |
+
+    [[1]]
+
+    `db-pods` 是无头 Service，SRV 记录中的第三个数字就是端口号。（这个镜像里的 `dig` 是模拟器加上的。在真实集群里，要用自带它的镜像。）
+ndots:
+  source: de6zc0
+  linted: 38q2zl
+  text: |-
+    ### 搜索域列表与 ndots
+
+    解析器按自己的配置文件补全短域名：
+
+    [[1]]
+
+    域名中的点少于 `ndots` 个时，解析器会先逐个加上**搜索域列表**（search list）中的后缀去查。所以大多数外部域名至少要浪费三次查询，算上 IPv6 就是六次。
+
+    [[2]]
+
+    可以在这类域名末尾加一个点，或者在 Pod 的 `spec` 里用 `dnsConfig: { options: [{ name: ndots, value: "2" }] }` 调低 `ndots`。但要先测试，因为这样一来，Alpine 镜像的解析器遇到 `db.default.svc` 这样的名称就会跳过搜索域列表。大型集群还会运行 **NodeLocal DNSCache**，在 Pod 所在的节点上应答重复的查询。
+ndots/explorable1.title:
+  source: rfyr0e
+  linted: uarxgi
+  text: 解析一个域名要查询几次？
+ndots/explorable1.caption:
+  source: ibhjlw
+  linted: nx145g
+  text: 找出两种办法，只查询一次就解析出 `api.example.com`。
+ndots/explorable1.alt:
+  source: vfz0cv
+  linted: ivcefz
+  text: Pod 向 DNS 服务器逐个发送查询，每次换一个后缀。服务器回答域名不存在，直到某个域名有地址。
+ndots/explorable1.controls.host.label:
+  source: x93ckz
+  linted: hgy38a
+  text: 域名
+ndots/explorable1.results.0.text:
+  source: ovida9
+  linted: twsvvg
+  text: '**查询 <<sent>> 次**。域名中的点少于 <<dots>> 个，所以解析器会先把搜索域列表中的后缀逐个试一遍。'
+ndots/explorable1.results.1.text:
+  source: r06z9k
+  linted: ebbubf
+  text: '**查询两次**。第一个后缀补不出正确的域名，第二个才可以。'
+ndots/explorable1.results.2.text:
+  source: qt5y1u
+  linted: 3nyebn
+  text: '**查询一次**。第一个后缀对应 Pod 自己的命名空间，搜索域列表正是为此而设的。'
+ndots/explorable1.results.3.text:
+  source: ysfgf7
+  linted: 677sea
+  text: '**查询一次**。域名以点结尾，或者至少有 `ndots` 个点时，会先按原样查询。'
+corefile:
+  source: r39eej
+  linted: blfqjp
+  text: |-
+    ### Corefile：转发与缓存
+
+    CoreDNS 启用哪些插件，由配置文件 **Corefile** 决定（003-115）：
+
+    [[1]]
+
+    `.:53` 开头的块适用于所有域名。`kubernetes` 应答集群的区域，`forward` 指定上游。要把某个区域交给别的服务器，就再加一个块，例如 `example.com:53`，并在里面写它自己的 `forward`。`reload` 会在大约两分钟内让修改生效。
+
+    缓存还能记住否定响应（denial），也就是域名不存在的答案。两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
+when-lookups-fail:
+  source: cbsymq
+  linted: 3suhwn
+  text: |-
+    ## 查询失败时：NXDOMAIN、超时、SERVFAIL
 
     不管是哪种 DNS 故障，许多应用都只会报告无法解析主机。分别查询一个 Service 和一个外部域名，就能从两个结果看出故障在哪里。
 
@@ -241,43 +329,18 @@ when-lookups-fail/explorable1.results.1.text:
   linted: nvlzhz
   text: '**两者都超时**。查询根本没到 CoreDNS。'
 the-path-to-the-upstream:
-  source: hz71ei
-  linted: i30p9i
+  source: ti2h28
+  linted: bj03ou
   text: |-
-    ### SERVFAIL：Corefile 与上游
+    ### SERVFAIL：通往上游的路径
 
-    **`SERVFAIL`** 表示 CoreDNS 试过了上游，但只能放弃。要检查两者之间的防火墙，以及 CoreDNS 的配置文件 **Corefile** 中的地址（003-115）：
+    **`SERVFAIL`** 表示 CoreDNS 试过了上游，但只能放弃，比如被下面这条防火墙规则挡住时：
 
     [[1]]
 
-    `kubernetes` 应答集群的区域，`forward` 指定上游。如果上游是 `127.0.0.53` 这样的本地辅助程序，CoreDNS 就会把查询转发给自己，`loop` 随即让它退出。要把某个区域交给别的服务器，就再加一个块，例如 `example.com:53`，并在里面写它自己的 `forward`。`reload` 会在大约两分钟内让修改生效。
-
-    缓存还能记住否定响应（denial），也就是域名不存在的答案。两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
+    还要检查 `forward` 后面的地址。如果是 `127.0.0.53` 这样的回环地址，CoreDNS 就会把查询转发给自己，`loop` 随即让它退出。
 
     [[2]]
-the-clusters-zone:
-  source: lqn79d
-  linted: ibad0k
-  text: |-
-    ### 记录：ClusterIP，或各个 Pod
-
-    | `.NAMESPACE.svc.cluster.local` 之前的名称 | 记录 | 答案 |
-    | --- | --- | --- |
-    | Service | **A** | 它的 ClusterIP，即使没有 Pod 也是如此（003-74） |
-    | [无头 Service](./load-balancing.mdx#choose-the-pods-directly) | A | 每个就绪 Pod 的地址（003-107） |
-    | `_PORT._tcp.SERVICE`，用于有名字的端口 | **SRV** | 端口号（003-108、003-202） |
-    | 没有 Service 的 Pod | 无 | `NXDOMAIN` |
-
-    [[1]]
-
-    第三个数字就是端口号。（这个镜像里的 `dig` 是模拟器加上的。在真实集群里，要用自带它的镜像。）
-ndots:
-  source: jc9dzs
-  linted: 8nfdyj
-  text: |-
-    ### 用 ndots 减少查询
-
-    `ndots` 的值是 5，点数比它少的域名会先走一遍[搜索域列表](./packet.mdx#dns)，所以大多数外部域名[至少要浪费三次查询](/explore/search-list/)，算上 IPv6 就是六次。可以在这类域名末尾加一个点，或者在 Pod 的 `spec` 里用 `dnsConfig: { options: [{ name: ndots, value: "2" }] }` 调低 `ndots`。但要先测试，因为这样一来，Alpine 镜像的解析器遇到 `db.default.svc` 这样的名称就会跳过搜索域列表。大型集群还会运行 **NodeLocal DNSCache**，在 Pod 所在的节点上应答重复的查询。
 troubleshooting:
   source: gryhzp
   linted: ukfsvr

@@ -44,8 +44,8 @@ meta.description:
   linted: w32fv4
   text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
-  source: z689zc
-  linted: cr8v64
+  source: k46sbz
+  linted: p8txxa
   text: |-
     ## 删除 Pod 会引发竞态
 
@@ -53,22 +53,22 @@ one-deletion-starts-two-independent-sequences:
 
     一方的路径很短：Pod 所在节点上的 kubelet 向应用发送名为 **SIGTERM** 的信号，请它退出（002-29），很多应用一收到就照办了。
 
-    另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。下图中，它滞后了将近 3 秒，每张脸代表一个请求。
+    另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。下图中，每张脸代表一个请求。
 
     [[1]]
 one-deletion-starts-two-independent-sequences/explorable1.title:
-  source: l1vggc
-  linted: q39afs
-  text: SIGTERM 不等 kube-proxy，请求就会失败
+  source: sb5vyz
+  linted: 2q6rc6
+  text: kube-proxy 滞后多久，请求就失败多久
 one-deletion-starts-two-independent-sequences/explorable1.alt:
-  source: yvx9cy
-  linted: xs18ko
-  text: Pod 删除后的将近三秒里，kube-proxy 仍会向它发送请求。SIGTERM 之后到达的请求都会失败。如果 preStop 休眠把信号推迟三秒或更久，就没有请求失败了。
-one-deletion-starts-two-independent-sequences/explorable1.controls.pause.label:
-  source: ipfaiq
-  linted: 1lvun7
-  text: 几秒后发送 SIGTERM
-one-deletion-starts-two-independent-sequences/explorable1.controls.pause.format:
+  source: fhxqev
+  linted: giozl3
+  text: Pod 一删除就收到 SIGTERM 并退出。此后三秒里，kube-proxy 仍向它发送请求，这些请求全部失败。滞后越短，失败的请求越少。
+one-deletion-starts-two-independent-sequences/explorable1.controls.lag.label:
+  source: 9leckm
+  linted: pveocp
+  text: kube-proxy 滞后时间
+one-deletion-starts-two-independent-sequences/explorable1.controls.lag.format:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
@@ -76,22 +76,44 @@ one-deletion-starts-two-independent-sequences/explorable1.results.0.text:
   source: 4xwexm
   linted: w70y1i
   text: <<lost>> 个请求失败
-one-deletion-starts-two-independent-sequences/explorable1.results.1.text:
-  source: 7hinrv
-  linted: f7mht3
-  text: 没有请求失败
 prestop-hook:
-  source: 8qczn4
-  linted: 3yrorg
+  source: wqntb8
+  linted: fhzats
   text: |-
     ## 用 preStop 钩子推迟 SIGTERM
 
     你没法让 kube-proxy 瞬间更新，却可以让 Pod 等一等它。**preStop 钩子**（hook）是 kubelet 在发送信号之前执行的操作（002-26），而这时最有用的操作就是什么也不做。钩子休眠期间，应用并不知道自己即将退出，照常处理请求。
 
-    在上面的竞态中，休眠 3 秒就够了。你自己的休眠要足够长，让最慢的代理也来得及更新，而最慢的可能是外部负载均衡器。`sleep` 由 kubelet 自己执行。钩子也可以发送 HTTP 请求，或者用 `exec` 运行镜像里的程序。
+    [[1]]
+
+    这里休眠 3 秒刚好够用。实际设置时，要以最慢的代理为准再留些余量，而最慢的可能是外部负载均衡器。`sleep` 由 kubelet 自己执行。钩子也可以发送 HTTP 请求，或者用 `exec` 运行镜像里的程序。
+prestop-hook/explorable1.title:
+  source: 551r47
+  linted: khuogt
+  text: SIGTERM 等一等 kube-proxy，请求就不会失败
+prestop-hook/explorable1.alt:
+  source: if5xku
+  linted: nsmr29
+  text: Pod 删除后的三秒里，kube-proxy 仍会向它发送请求。SIGTERM 之后到达的请求都会失败。如果 preStop 休眠把信号推迟三秒或更久，就没有请求失败了。
+prestop-hook/explorable1.controls.pause.label:
+  source: ipfaiq
+  linted: 1lvun7
+  text: 几秒后发送 SIGTERM
+prestop-hook/explorable1.controls.pause.format:
+  source: odhkaj
+  linted: btnxlv
+  text: <<value>> 秒
+prestop-hook/explorable1.results.0.text:
+  source: 4xwexm
+  linted: w70y1i
+  text: <<lost>> 个请求失败
+prestop-hook/explorable1.results.1.text:
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 count-the-lost-requests:
-  source: 4zcf1m
-  linted: 3yzu6j
+  source: vl8b5b
+  linted: wbnrb9
   text: |-
     ### 数一数发布时丢了多少请求
 
@@ -99,7 +121,7 @@ count-the-lost-requests:
 
     [[1]]
 
-    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。只有已经带上钩子的 Pod 才受保护，所以要先等这次修改发布完：
+    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。我们加上一段留有余量的休眠。只有已经带上它的 Pod 才受保护，所以要先等这次修改发布完：
 
     [[2]]
 terminating:
@@ -112,8 +134,8 @@ terminating:
 
     [[1]]
 the-grace-period:
-  source: 1bfvlv
-  linted: 00zd7o
+  source: pykbfr
+  linted: 3dyixj
   text: |-
     ## 宽限期、SIGKILL 与退出码 137
 
@@ -121,7 +143,7 @@ the-grace-period:
 
     但也不能让一个卡死的进程永远拖住发布，所以每个 Pod 都有期限，叫作**宽限期**（grace period），默认是 30 秒（002-30）。期限一到，kubelet 就发送任何进程都无法捕获或忽略的 **SIGKILL**（002-33）。这时的退出码是 137，即 128 加上该信号的编号 9。
 
-    宽限期从删除时算起，而不是从 SIGTERM 算起，所以钩子每休眠一秒，收尾的时间就少一秒。假设一家网店需要 6 秒来保存内存中的六个订单，算上我们的休眠，宽限期就得有 3 + 6 = 9 秒。
+    宽限期从删除时算起，而不是从 SIGTERM 算起，所以钩子每休眠一秒，收尾的时间就少一秒。假设一家网店先休眠 3 秒，内存中还有六个订单没保存，每个要用 1 秒，那么宽限期就得有 3 + 6 = 9 秒。
 
     [[1]]
 

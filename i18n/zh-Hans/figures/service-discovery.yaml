@@ -70,35 +70,3 @@
   source: dax52f
   linted: rngkys
   text: '**两种又都可用了**，因为容器每次启动时，kubelet 都会设置这些变量。'
-(top)/explorable2.title:
-  source: rfyr0e
-  linted: uarxgi
-  text: 解析一个域名要查询几次？
-(top)/explorable2.caption:
-  source: ibhjlw
-  linted: 43v8fx
-  text: 找出两种只用一次查询就解析出 `api.example.com` 的办法。
-(top)/explorable2.alt:
-  source: vfz0cv
-  linted: 081z81
-  text: Pod 向 DNS 服务器接连发出查询，每次换一个后缀。服务器一直回答域名不存在，直到某一次查到地址。
-(top)/explorable2.controls.host.label:
-  source: x93ckz
-  linted: hgy38a
-  text: 域名
-(top)/explorable2.results.0.text:
-  source: ovida9
-  linted: 2nlt0a
-  text: '**<<sent>> 次查询**。域名中的点少于 <<dots>> 个，所以解析器先把搜索域列表中的后缀逐个试一遍。'
-(top)/explorable2.results.1.text:
-  source: r06z9k
-  linted: os6q44
-  text: '**两次查询**。第一个后缀补不全这个域名，第二个可以。'
-(top)/explorable2.results.2.text:
-  source: qt5y1u
-  linted: yflrxc
-  text: '**一次查询**。第一个后缀就是 Pod 自己的命名空间，搜索域列表正是为此而设。'
-(top)/explorable2.results.3.text:
-  source: ysfgf7
-  linted: cxkygt
-  text: '**一次查询**。域名以点结尾，或者点数达到 `ndots`，就会先按原样查询。'

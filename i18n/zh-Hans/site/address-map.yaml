@@ -94,6 +94,14 @@ outcome.caught:
   source: 265suf
   linted: 0fvuau
   text: 应答来自 Service {name}
+outcome.overlap:
+  source: 1opvtf
+  linted: njvuf7
+  text: 有重叠，可容纳 {nodes} 个节点
+outcome.apart:
+  source: 63441d
+  linted: jjlrh2
+  text: 无重叠，可容纳 {nodes} 个节点
 outcome.byRoute:
   source: 6fwhet
   linted: 1rh8x7

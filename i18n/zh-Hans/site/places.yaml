@@ -244,16 +244,60 @@ left:
   text: 剩 {count} 条
 takes:
   source: wl5hcf
-  linted: t27u2u
-  text: 接下 {percent}%
+  linted: zxqp2i
+  text: 分走 {percent}%
+takesThird:
+  source: lo4ryr
+  linted: aavsur
+  text: 分走三分之一
+takesHalf:
+  source: tin260
+  linted: 5zdgcl
+  text: 分走一半
+takesRest:
+  source: eewa2c
+  linted: rzogwt
+  text: 分走其余
+takesAll:
+  source: tl1hnu
+  linted: 5jjojp
+  text: 分走全部
+rulesOn:
+  source: ool6oz
+  linted: eyeiux
+  text: '{node} 上的规则'
+proxyCopies:
+  source: ouss83
+  linted: 0jrezq
+  text: kube-proxy 运行中
+proxyStopped:
+  source: fcvcu6
+  linted: llyy9l
+  text: kube-proxy 已停止
+endpointRemoved:
+  source: yudgsi
+  linted: 4d97fx
+  text: 已移除
+podCount:
+  source: gs85zb
+  linted: dgu6g3
+  text: Pod 数
+cpuRequest:
+  source: fchr1g
+  linted: qyxqet
+  text: 资源请求
+cpuTarget:
+  source: u4x9yn
+  linted: 4at6qa
+  text: 目标
 noRuleMatches:
   source: zwqnvv
   linted: y3dcxi
   text: 没有规则匹配
 hasNoRule:
-  source: psy12w
-  linted: wkvofx
-  text: 没有规则指向这里
+  source: dlvatc
+  linted: cd2vw5
+  text: 没有规则
 asks:
   source: 0bveb3
   linted: o0iisb
