@@ -1,6 +1,7 @@
 # The levels that have no recording in ../data/levels. Remove a level here when you record it.
 - reason: Their verdicts depend on timing, so they need an idle machine and `record.ts --timed`.
   levels:
+    - etcd/crash-the-leader
     - load-balancing/slow-pod
     - probes/black-friday
     - probes/crash-loop
@@ -18,12 +19,5 @@
     - termination/zero-downtime
 - reason: Their plays are written, but have not been recorded yet.
   levels:
-    - components/asleep-on-the-job
-    - components/bind-two-pods
     - components/one-battery
-    - components/running-but-unreachable
-    - etcd/restore-the-state
     - ip-classes/call-every-host
-- reason: Its verdict depends on timing. On a busy machine, the reference started etcd-1 when etcd-3 already led, so it took part in no election.
-  levels:
-    - etcd/crash-the-leader

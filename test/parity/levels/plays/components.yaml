@@ -49,7 +49,7 @@ asleep-on-the-job:
 bind-two-pods:
   wrong: empty-node
   after: ["kubectl get pod large -o yaml >large.yaml"]
-  undo: [kubectl replace --force --grace-period=0 -f large.yaml]
+  undo: [kubectl delete pod large --force, kubectl create -f large.yaml]
   substitutions:
     - { text: '"cpu":"1"', with: '"cpu":"500m"', because: &half These nodes have two CPUs in place of four. }
     - { text: '"cpu":"2"', with: '"cpu":"1000m"', because: *half }
@@ -63,7 +63,10 @@ one-battery:
   wrong: one-turn-each
   startsOver: [reference]
   substitutions:
-    - { text: sleep 2, with: sleep 30, because: "A restarted component waits for its old Lease, as the level's caveat says." }
+    - text: kubectl taint nodes --all node.kubernetes.io/not-ready-
+      with: await_nodes
+      because: The real controller manager removes this taint itself.
+    - { text: sleep 2, with: sleep 35, because: "A restarted component waits for its old Lease, as the level's caveat says." }
   checks:
     running: [{ command: ssh worker-1 crictl ps --name nginx, contains: shop- }]
     served: [*served]
