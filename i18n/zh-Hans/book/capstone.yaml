@@ -4,13 +4,13 @@ meta.description:
   text: 经历发布、暴风雨、排空和节点故障，每遇到一次麻烦就完善一次服务的清单，再用演练检验你自己的清单。
 (top):
   source: 46fbun
-  linted: 6ztd3w
+  linted: fnhsik
   text: |-
     周一，一家轮渡公司的时刻表网站上线了。它能启动，也有响应，可在风平浪静的日子里，几乎什么样的清单都能做到。这一周剩下的几天可不会这么平静。
 
     [[1]]
 
-    我们从刚好能用的清单开始，每遇到一次麻烦，就补上它要求的那一点。你也可以直接看[完整的清单](./capstone.mdx#complete-manifest)，或者[测试自己的清单](./capstone.mdx#drill)。
+    我们从刚好能用的清单开始，每遇到一次麻烦，就补上相应的配置。你也可以直接看[完整的清单](./capstone.mdx#complete-manifest)，或者[测试自己的清单](./capstone.mdx#drill)。
 (top)/explorable1.title:
   source: 8nnlxn
   linted: p8ua30
@@ -52,21 +52,21 @@ release-it:
     [[3]]
 first-release:
   source: kvanz3
-  linted: btb41s
+  linted: 3frudj
   text: |-
     ## 周二：发布需要探针和 preStop
 
-    你改正了一个开船时间，结果这次发布在新旧两头都丢了请求。新 Pod 还不能服务就收到了流量，所以需要[就绪探针](./probes.mdx#stop-a-broken-release)。旧 Pod 退出时还有请求陆续到达，所以需要 [preStop 休眠](./termination.mdx#prestop-hook)。
+    你改正了一个开船时间，结果发布时，新旧 Pod 两边都丢了请求。新 Pod 还不能服务就收到了流量，所以需要[就绪探针](./probes.mdx#stop-a-broken-release)。旧 Pod 退出时还有请求陆续到达，所以需要 [preStop 休眠](./termination.mdx#prestop-hook)。
 
     [[1]]
 
-    把这两样都加上，再加上存活探针，用来重启卡死的容器；还有[启动探针](./probes.mdx#startup-has-it-finished-starting)，让存活探针等到启动完成，最慢的那次也不例外：
+    把这两样都加上，再加上存活探针，用来重启卡死的容器；还有[启动探针](./probes.mdx#startup-has-it-finished-starting)，让存活探针在启动期间先不介入，时限要按最慢的一次启动来设：
 
     [[2]]
 first-release/explorable1.title:
   source: ix2zso
-  linted: pjpe1c
-  text: 发布的新旧两头都要保护
+  linted: 05z0q3
+  text: 发布时，新旧 Pod 都要保护
 first-release/explorable1.caption:
   source: 1xkkr9
   linted: xwc65k
@@ -105,7 +105,7 @@ first-release/explorable1.results.2.text:
   text: '**<<lost>> 个请求失败**，大多是发给了仍在启动的新 Pod。'
 let-it-grow:
   source: jqmdk2
-  linted: yxsu7p
+  linted: ckknwb
   text: |-
     ## 周三：暴风雨需要 HPA
 
@@ -117,7 +117,7 @@ let-it-grow:
 
     [[2]]
 
-    每个请求消耗 50 毫秒的 CPU 时间，那么每秒四个请求就相当于这场暴风雨：
+    每个请求消耗 50 毫秒的 CPU 时间，每秒发四个请求，就能模拟这场暴风雨：
 
     [[3]]
 
@@ -389,11 +389,11 @@ drill/figure1.rows.2.fields.4.note:
   text: 通过
 checklist:
   source: xd6eeg
-  linted: sjv6pt
+  linted: 3919n3
   text: |-
     ## 生产环境：检查表
 
-    演练看不到你的代码、镜像和敏感数据。
+    演练检查不到你的代码、镜像和敏感数据。
 
     | 方面 | 检查内容 |
     | --- | --- |
@@ -403,17 +403,17 @@ checklist:
     | 副本 | 至少两个，[分散部署](./capstone.mdx#lose-a-node)，并配有[干扰预算](./maintenance.mdx#limit-the-disruption)。用了 HPA，就[不写 `replicas`](./capstone.mdx#let-it-grow)。 |
     | 终止 | [preStop 休眠](./termination.mdx#prestop-hook)之后，应用[收得到 SIGTERM](./termination.mdx#when-the-signal-does-not-arrive)，并在[宽限期](./termination.mdx#the-grace-period)内[关闭连接](./termination.mdx#kept-connections)。 |
     | 资源 | [资源请求和限制](./resources.mdx#choose-the-values)参照有负载时 `kubectl top pods` 的结果。 |
-    | 用户 | 镜像用数字 ID [指定了 root 以外的用户](./pod-security.mdx#restrict-the-container-security-contexts)，否则 `runAsNonRoot: true` 会拒绝启动它。容器[没有用不到的写权限和 API 令牌](./pod-security.mdx#read-only)。 |
+    | 用户 | 镜像用数字 ID [指定了 root 以外的用户](./pod-security.mdx#restrict-the-container-security-contexts)，否则 `runAsNonRoot: true` 会拒绝启动它。容器[没有多余的写权限和 API 令牌](./pod-security.mdx#read-only)。 |
     | 网络 | Ingress 配有[证书](./ingress-l7.mdx#the-ingress-and-its-controller)，[NetworkPolicy](./isolation.mdx) 挡住其他调用方，请求失败时有[告警](./monitoring.mdx)通知你。 |
 complete-manifest:
   source: jxzhul
-  linted: qkr4j6
+  linted: z9z9en
   text: |-
     ## 完整的清单
 
     [[1]]
 
-    把这六个对象都复制下来，作为自己清单的起点，再到[练习场](/playground/)里演练你的那场暴风雨：
+    把这六个对象都复制下来，作为自己清单的起点，再到[练习场](/playground/)里演练一下你会遇到的暴风雨：
 
     [[2]]
 complete-manifest/figure1.caption:

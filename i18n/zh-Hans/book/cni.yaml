@@ -43,7 +43,7 @@ meta.description:
   text: '**在节点上修了三处，终于连通**。没有一处是 Kubernetes 自己完成的。'
 what-has-to-happen-for-each-pod:
   source: 6b0d0p
-  linted: nkbzb0
+  linted: 1hp536
   text: |-
     ## Pod 需要什么：veth pair、网桥和路由
 
@@ -63,7 +63,7 @@ what-has-to-happen-for-each-pod:
 
     [[3]]
 
-    第二行是随 Pod 的地址 `10.244.1.2` 一起产生的，通往它自己的子网。发往别处的数据包则按默认路由交给网关，由网关继续转发。网关通常必须在同一个子网里，所以网桥也有一个地址。
+    Pod 配上地址 `10.244.1.2` 就有了第二行，这条路由通往它自己的子网。发往别处的数据包则按默认路由交给网关，由网关继续转发。网关通常必须在同一个子网里，所以网桥也有一个地址。
 
     [[4]]
 what-has-to-happen-for-each-pod/explorable1.title:
@@ -168,7 +168,7 @@ who-calls-whom/explorable1.results.0.text:
   text: '**插件给 `web` 配齐网线、地址和路由**，容器才会启动。'
 between-nodes-routes-or-tunnels:
   source: tujolc
-  linted: 6pdun5
+  linted: h7fs9d
   text: |-
     ## 运行了，却不通：节点之间的路由
 
@@ -184,7 +184,7 @@ between-nodes-routes-or-tunnels:
 
     [[3]]
 
-    `worker-1` 没有问题，因为 `192.168.64.4` 就是 `worker-2`。应答却发给了网络里的路由器 `192.168.64.1`，而它根本不认识 Pod。让应答改走 `worker-1` 的地址：
+    `worker-1` 没有问题，因为 `192.168.64.4` 就是 `worker-2`。应答却发给了网络里的路由器 `192.168.64.1`，而它根本不认识 Pod。把应答的下一跳改成 `worker-1` 的地址：
 
     [[4]]
 between-nodes-routes-or-tunnels/explorable1.title:
@@ -262,7 +262,7 @@ install-a-network-add-on-flannel/explorable1.results.0.text:
   text: '**Flannel 连通了所有节点**。每个节点上都有 Agent 写入 conflist 并维护路由。'
 overlay:
   source: und8k6
-  linted: gnd00l
+  linted: 35r7eo
   text: |-
     ## 跨越路由器：VXLAN 覆盖网络
 
@@ -270,7 +270,7 @@ overlay:
 
     [[1]]
 
-    我们的路由行得通，是因为节点在同一条链路上。如果中间隔着路由器，带着 Pod 地址的数据包就会被它丢弃，所以**覆盖网络**（overlay）把数据包封装进另一个从节点发往节点的数据包。两种方式 Flannel 都支持：普通路由叫 `host-gw`，覆盖网络则使用 **VXLAN** 格式。
+    我们的路由行得通，是因为节点在同一条链路上。如果中间隔着路由器，带着 Pod 地址的数据包就会被丢弃，所以**覆盖网络**（overlay）把它封装进另一个数据包，在节点之间传送。两种方式 Flannel 都支持：普通路由叫 `host-gw`，覆盖网络则使用 **VXLAN** 格式。
 
     这条路由通向隧道 `flannel.1`，`via` 后面是隧道的对端。这个地址不在节点的任何子网里，所以要用 `onlink` 让 Linux 破例接受它作为网关。
 
@@ -368,7 +368,7 @@ when-addresses-run-out/explorable1.results.1.text:
   text: '**`DEL` 删除了文件**，所以 `web-3` 得到了同一个地址。'
 calico-and-cilium:
   source: p6yrby
-  linted: fr9c8x
+  linted: 829ifd
   text: |-
     ## 生产环境：Flannel、Calico 还是 Cilium
 
@@ -380,7 +380,7 @@ calico-and-cilium:
 
     [[1]]
 
-    陌生的节点上可能没有网桥，这时就看它 conflist 里的 `type`。`bridge` 只是[六个常用的 CNI 插件](./cni-plugins.mdx)之一（000-57）。比如 `macvlan` 就把 Pod 直接接到节点的物理网络上。
+    你不熟悉的节点未必有网桥，所以要看它的 conflist 里写的是哪个 `type`。`bridge` 只是[六个常用的 CNI 插件](./cni-plugins.mdx)之一（000-57）。比如 `macvlan` 就把 Pod 直接接到节点的物理网络上。
 
     :::source
 

@@ -291,11 +291,11 @@ what-happens-when-a-component-stops/explorable1.results.1.text:
   text: '**文件放回后，控制器管理器重新启动**，并创建了 Pod。'
 find-the-missing-step:
   source: gbr11d
-  linted: 5ouiwz
+  linted: 155rlh
   text: |-
     ## 排查卡住的变更
 
-    在工作中，怎么知道是哪个组件停了？组件完成不了自己那一步时，通常会在事件里说明原因，已经停止的组件却什么也不会说。所以要顺着变更（下图的蓝线）查下去，找到最先缺失的那一步。第一个问题用 `kubectl get deployments` 就能回答，其余的看 `kubectl get pods -o wide`。
+    在工作中，怎么知道是哪个组件停了？组件完成不了自己那一步时，通常会在事件里说明原因，已经停止的组件却什么也不会说。所以要顺着变更（下图的蓝线）查下去，找到最先缺失的那一步。图中的第一个问题用 `kubectl get deployments` 就能回答，其余的看 `kubectl get pods -o wide`。
 
     [[1]]
 

@@ -166,11 +166,11 @@ place-the-etcd-members/figure1.arrows.1.label:
   text: 异步
 stretched-cluster:
   source: vnq9ce
-  linted: uq3ufe
+  linted: 4avc8q
   text: |-
     ### 跨站点集群横跨三个中心
 
-    Kubernetes 没有表示数据中心的对象，只能看到节点的可用区标签（000-19）。不过，一个**跨站点集群**（stretched cluster）可以在三个中心都有节点。任何一个中心起火，它都无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个中心](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能[构成多数派](./etcd.mdx#members-and-sites)。只有同城的一个中心宕机（000-24），或者异地成员当上了领导者，写入才要跑这一趟远路。
+    Kubernetes 没有表示数据中心的对象，只能看到节点的可用区标签（000-19）。不过，一个**跨站点集群**（stretched cluster）可以在三个中心都有节点。任何一个中心起火，集群都能继续运行，无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个中心](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能[构成多数派](./etcd.mdx#members-and-sites)。只有在同城的某个中心宕机（000-24），或者异地成员当上领导者时，写入才需要跨城往返。
 fail-over-to-another-city:
   source: yd2vft
   linted: rk0kfo
@@ -355,7 +355,7 @@ failover/explorable1.results.1.text:
   text: '**唯一的主库存有全部订单：<<second>>**。在你把城市 A 的数据库改成从库之前，那边一直保持关闭。'
 restore-a-backup:
   source: 2hi8vl
-  linted: wo9uiz
+  linted: qrsqba
   text: |-
     ## 出错的脚本：备份
 
@@ -363,7 +363,7 @@ restore-a-backup:
 
     [[1]]
 
-    恢复会让一切都退回去，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](disaster-recovery.mdx#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
+    恢复会让一切回到备份时的状态，连权限也不例外。所以要勤做快照，还要演练[恢复步骤](disaster-recovery.mdx#restore)，否则你既不知道备份能不能用，也不知道会停机多久。
 restore-a-backup/explorable1.title:
   source: rp275l
   linted: qse41b

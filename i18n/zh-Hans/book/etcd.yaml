@@ -212,7 +212,7 @@ network-partitions/explorable1.results.1.text:
   text: '**写入超时，却已经提交**。其他成员都存下了它，丢的只是回复。'
 when-quorum-is-lost:
   source: hbf6ph
-  linted: ryge8o
+  linted: 5i15mu
   text: |-
     ## 线性一致读：失去多数派之后
 
@@ -220,7 +220,7 @@ when-quorum-is-lost:
 
     [[1]]
 
-    在这个成员看来，自己完全可能处在[网络断开后成员较少的一侧](#members-and-quorum)，记着的数量已经过时。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
+    这个成员无法排除一种可能：自己处在[网络断开后成员较少的一侧](#members-and-quorum)，保存的库存数已经过时。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
 
     失去多数派期间，[运行中的 Pod 照常提供服务](./components.mdx#what-keeps-working)，数据也没有丢。重新启动那两个成员，etcd 就会自行恢复：
 
@@ -362,7 +362,7 @@ snapshot-and-restore:
     [[3]]
 in-production:
   source: 9f4zem
-  linted: qmq1s0
+  linted: p6osuc
   text: |-
     ## 生产环境：打补丁与慢磁盘
 
@@ -370,7 +370,7 @@ in-production:
 
     [[1]]
 
-    另外，要给 etcd 配一块专用的高速磁盘。每次写入都要等磁盘，领导者等得太久，就会像崩溃了一样被取代。
+    另外，要给 etcd 配一块专用的高速磁盘。每次写入都要等磁盘，领导者如果等得太久，其他成员就会当它已经崩溃，另选一个。
 
     还要留意它的大小。etcd 会保留历史版本，一旦达到 2 GiB 的配额，就会触发 `NOSPACE` 告警并拒绝写入。要恢复写入，先用 `etcdctl compact REVISION` 丢弃历史版本，再用 `etcdctl defrag` 缩小文件，然后运行 `etcdctl alarm disarm`。
 

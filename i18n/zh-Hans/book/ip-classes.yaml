@@ -58,7 +58,7 @@ classes-are-history:
     [[1]]
 networks-masks-and-cidr:
   source: jxvsza
-  linted: hefhaz
+  linted: xnnqsx
   text: |-
     ## CIDR：前缀与子网掩码
 
@@ -70,7 +70,7 @@ networks-masks-and-cidr:
 
     [[1]]
 
-    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。前缀再长一些，数据包就能送到网关，对 Pod 来说也就是它的节点。至于节点会怎么处理，还得接着看。
+    这是第一条线索。前缀是 /24 时，`web` 把所有 `10.244.0.x` 都当成邻居，`10.245.0.80` 却不在其中。如果前缀再长一些，发往数据库的包就能送到网关，而 Pod 的网关就是它所在的节点。至于节点会怎么处理，还得接着看。
 
     子网的第一个和最后一个地址不能分给主机。老一些的工具把前缀写成**子网掩码**（subnet mask）：/8 是 `255.0.0.0`，/16 是 `255.255.0.0`，/24 是 `255.255.255.0`。
 
@@ -332,11 +332,11 @@ nodes-pods-and-services/explorable1.results.0.text:
   text: '**节点从集群 CIDR 分到一段，Pod 的地址就取自这一段**。Service 的地址不属于任何节点。'
 where-does-a-block-end:
   source: 5frrep
-  linted: rrs8ko
+  linted: kfmin1
   text: |-
     ## Service CIDR 重叠时
 
-    办公网的计费数据库就没这么走运了。它的地址是 `10.96.4.7`，落在 Service CIDR 里。它几个月都平安无事，直到一天早上，所有的表都空了。同事刚创建了一个测试数据库，看看它的 Service 的地址：
+    办公网的计费数据库就没这么走运了。它的地址是 `10.96.4.7`，落在 Service CIDR 里。起初几个月都平安无事，直到一天早上，所有的表都空了。同事刚创建了一个测试数据库，看看它的 Service 的地址：
 
     [[1]]
 

@@ -64,8 +64,8 @@ when-kube-proxy-stops/explorable1.caption:
   text: 对比两份列表，再看看前一步和后一步。
 when-kube-proxy-stops/explorable1.alt:
   source: xwxkul
-  linted: qlqul8
-  text: kube-proxy 停止后，三条规则仍指向三个 Pod。第一个 Pod 一被替换，EndpointSlice 就变了，旧规则却落了空，新 Pod 也没有规则，直到 kube-proxy 恢复并重写规则。
+  linted: 5w1nkp
+  text: kube-proxy 停止后，三条规则仍指向三个 Pod。第一个 Pod 一被替换，EndpointSlice 就变了，旧规则却还指向已不存在的 Pod，新 Pod 也没有规则，直到 kube-proxy 恢复并重写规则。
 when-kube-proxy-stops/explorable1.controls.step.label:
   source: ez5032
   linted: tr1uol
@@ -147,11 +147,11 @@ more-than-one-backend/explorable1.results.2.text:
   text: '**每个 Pod 的机会相同**。剩下的三分之二取一半是三分之一，最后余下的也是三分之一。'
 repair:
   source: 81acyn
-  linted: lgv9df
+  linted: nsmjh6
   text: |-
     ## 找出并修复出故障的 kube-proxy
 
-    过时规则只存在于单个节点上，所以从每个节点访问一次 Service，就能找到它。在我们的集群里，故障发生后所有 Pod 都换过了，因此从那个节点访问每次都会失败：
+    过时规则只存在于单个节点上，所以从每个节点访问一次 Service，就能找出是哪个节点。在我们的集群里，故障发生后所有 Pod 都换过了，因此从那个节点访问每次都会失败：
 
     [[1]]
 
@@ -159,7 +159,7 @@ repair:
 
     [[2]]
 
-    如果 Pod 不断崩溃，日志里会写明原因，这里是配置中拼错了一个词。如果某个节点上根本没有这个 Pod，就对比 DaemonSet 的节点选择器和节点的标签。无论哪种情况，你只需修好 kube-proxy，规则由它来修：
+    如果 kube-proxy 的 Pod 不断崩溃，日志里会写明原因，这里是配置中拼错了一个词。如果某个节点上根本没有这个 Pod，就对比 DaemonSet 的节点选择器和节点的标签。无论哪种情况，你只需修好 kube-proxy，规则由它来修：
 
     [[3]]
 iptables-mode-a-list-of-rules:
@@ -271,11 +271,11 @@ chains:
     如果没有就绪的 Pod，kube-proxy 会退而使用正在终止、但仍能服务的 Pod；连这样的也没有，就拒绝连接，客户端看到的是 `Connection refused`。
 own-rule:
   source: 3ol59h
-  linted: vxfth7
+  linted: pba10d
   text: |-
     ### 自己写 iptables 规则
 
-    kube-proxy 的链改了也会被它覆盖，所以想试试别的比例，就用 `-N` 建一条自己的链，再用 `-A` 追加规则。要让连接到达这条链，还得在 `PREROUTING`（针对 Pod）或 `OUTPUT`（针对节点自身）中加一条规则，用 `-j DEMO` 跳转过来：
+    修改 kube-proxy 的链没有用，它会把改动覆盖掉，所以要想试试别的比例，就用 `-N` 建一条自己的链，再用 `-A` 追加规则。要让连接到达这条链，还得在 `PREROUTING`（针对 Pod）或 `OUTPUT`（针对节点自身）中加一条规则，用 `-j DEMO` 跳转过来：
 
     [[1]]
 hooks:
@@ -287,11 +287,11 @@ hooks:
     netfilter 在五个**钩子**（hook）上起作用（003-192）：[`PREROUTING`、`OUTPUT` 和 `POSTROUTING`](./packet.mdx#netfilter)，处理过路数据包的 `FORWARD`，以及处理发往本节点数据包的 `INPUT`。IPVS 守在 `INPUT`，所以在这种模式下，每个节点都把所有 ClusterIP 配置在名为 `kube-ipvs0` 的 dummy 接口上（003-90）。
 when-a-pod-calls-itself:
   source: evl2cp
-  linted: vfm2ev
+  linted: w3zbne
   text: |-
     ### 发夹：Pod 访问自己
 
-    如果 Pod 访问自己所属的 Service，选中的也可能正是它自己。数据包经网桥到达节点（003-93），又被原路送回，这条路径叫作**发夹**（hairpin）。节点通常只改目的地址（003-99），可从外面进来的包如果以本机地址为源地址，Linux 会把它丢弃。所以 kube-proxy 对这些包做[地址伪装](./packet.mdx#snat)，再由节点还原回包中的两个地址（003-83、003-102）。Pod 的日志里会出现 `10.244.0.1` 这样的节点地址作为调用方，原因就在这里。
+    如果 Pod 访问自己所属的 Service，选中的也可能正是它自己。数据包经网桥到达节点（003-93），又被原路送回，这条路径叫作**发夹**（hairpin）。节点通常只改目的地址（003-99），但 Linux 收到源地址是本机地址的包，会直接丢弃。所以 kube-proxy 对这些包做[地址伪装](./packet.mdx#snat)，再由节点还原回包中的两个地址（003-83、003-102）。Pod 的日志里会出现 `10.244.0.1` 这样的节点地址作为调用方，原因就在这里。
 
     [[1]]
 when-a-pod-calls-itself/figure1.caption:
@@ -364,11 +364,11 @@ when-a-pod-calls-itself/figure1.rows.2.fields.1.note:
   text: Pod
 a-rule-change-does-not-move-a-running-flow:
   source: aa30hs
-  linted: wmltbm
+  linted: tsqnoo
   text: |-
     ### conntrack：新规则管不到旧的 UDP 流
 
-    规则只处理连接的第一个包。后续的包按 [conntrack](./packet.mdx#conntrack) 为它建立的表项转发（003-96、003-197），即使规则后来变了也是如此（003-97）。Pod 没了，TCP 客户端会重连，UDP 却没有连接可断。地址和端口都相同的包属于同一条**流**（flow），其中每个包都会给表项续期，所以只要客户端不换源端口，它就可能一直发往旧 Pod。
+    规则只处理连接的第一个包。后续的包按 [conntrack](./packet.mdx#conntrack) 为它建立的表项转发（003-96、003-197），即使规则后来变了也是如此（003-97）。Pod 没了，TCP 客户端会重连，UDP 却没有连接可断。地址和端口都相同的包属于同一条**流**（flow），其中每个包都会给表项续期，所以只要客户端不换源端口，它的包就可能一直发往旧 Pod。
 
     [[1]]
 

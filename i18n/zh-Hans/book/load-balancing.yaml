@@ -80,16 +80,16 @@ one-pod-gets-everything/explorable1.results.1.text:
   text: 这次没有过载
 endpoints:
   source: uch0uv
-  linted: xkpuvf
+  linted: bhnl0v
   text: |-
     ## 后端都记在 EndpointSlice 里
 
-    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：与选择器匹配的 Pod 各占一个地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把端点全部列出，未就绪的也在其中，只是它们通常分不到连接。怀疑客户端之前，先数一数有几个端点就绪：
+    要是连接很多，却仍有 Pod 闲着呢？Service 只能从自己的**端点**（endpoint）中挑选：选择器每匹配一个 Pod，就有一个端点地址，与 Pod 里有几个容器无关（000-06）。**EndpointSlice** 会把端点全部列出，未就绪的也在其中，只是它们通常分不到连接。怀疑客户端之前，先数一数有几个端点就绪：
 
     [[1]]
 four-layers-in-every-request:
   source: 8w1j91
-  linted: gyfcl6
+  linted: m061mu
   text: |-
     ## 四层与七层
 
@@ -99,7 +99,7 @@ four-layers-in-every-request:
 
     [[1]]
 
-    请求都在代理手里，所以失败了它还能重试。代价是多走一跳，还要花力气解密和解析。
+    请求都在代理手里，所以失败了它还能重试。代价是多走一跳，还有解密和解析的开销。
 four-layers-in-every-request/explorable1.title:
   source: ih49bv
   linted: r9kgmx

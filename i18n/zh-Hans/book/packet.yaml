@@ -182,7 +182,7 @@ netfilter/explorable1.results.4.text:
   text: 已送达
 dnat:
   source: r1ry4e
-  linted: 0ge93f
+  linted: s5rm10
   text: |-
     ## Pod 到 Service：kube-proxy 与 DNAT
 
@@ -192,7 +192,7 @@ dnat:
 
     [[1]]
 
-    一条规则先写所在的链，再写条件，`-j` 之后是动作。第一条用 `-d` 匹配 ClusterIP，然后跳转到另一条链，在那里随机选出一个就绪的 Pod。最后一条仍在客户端的节点上，它把目的地址换成该 Pod 的地址和 `targetPort`，称为目的地址转换，即 **DNAT**（003-95）。
+    一条规则先写所在的链，再写条件，`-j` 之后是动作。第一条用 `-d` 匹配 ClusterIP，然后跳转到另一条链，在那里随机选出一个就绪的 Pod。执行到最后一条时，数据包还没离开客户端的节点。这条规则把目的地址换成该 Pod 的地址和 `targetPort`，称为目的地址转换，即 **DNAT**（003-95）。
 
     [[2]]
 conntrack:

@@ -263,15 +263,15 @@ the-sandbox-holds-the-pod-together/explorable1.results.0.text:
   text: '**两个容器都退出又重启了，IP 地址却没变**，因为 pause 容器一直在运行。'
 one-pod-or-two:
   source: wtjf1b
-  linted: aiawqx
+  linted: 0n0ue8
   text: |-
     ## 一个 Pod 还是两个？
 
-    既然能共享这么多，何不把网店的队列和数据库也放进这个 Pod？因为 Kubernetes 的调度、扩缩容和替换都以整个 Pod 为单位（001-72、001-73、001-74）。下图中，一次发布刚刚替换了 `server` 的 Pod。updater 会重新写入价格供顾客查看，`queue` 和 `database` 的数据却都只有自己手里那一份。
+    既然能共享这么多，何不把网店的队列和数据库也放进这个 Pod？因为 Kubernetes 的调度、扩缩容和替换都以整个 Pod 为单位（001-72、001-73、001-74）。下图中，一次发布刚刚替换了 `server` 的 Pod。updater 会重新写入价格供顾客查看，`queue` 和 `database` 的数据却都没有第二份。
 
     [[1]]
 
-    所以，这个 Pod 装到 `updater` 为止就好。Pod 里所有容器的 CPU 和内存[资源请求](./resources.mdx)加在一起，节点必须容得下。如果把数据库也放进去，nginx 有三个副本，就会有三个数据库。
+    所以，这个 Pod 里除了 nginx，只放 `updater` 就好。节点必须容得下 Pod 里所有容器的 CPU 和内存[资源请求](./resources.mdx)之和。如果把数据库也放进去，nginx 有三个副本，就会有三个数据库。
 
     只有通过本地文件或 `localhost` 紧密耦合的容器，才适合放在一起（000-37）。否则就各用一个 Pod，通过 Service 通信。大多数 Pod 只有一个容器（001-34）。
 
@@ -306,11 +306,11 @@ one-pod-or-two/explorable1.results.3.text:
   text: 服务正常，数据没丢
 five-shared-resources:
   source: 8kx481
-  linted: l6vp7p
+  linted: kb61qh
   text: |-
     ## Pod 共享的五种资源
 
-    现在可以回答 Pod 去掉了哪部分隔离。**网络**、**主机名**和**共享内存**（`/dev/shm`）是 Pod 自带的，**卷**和**进程**则要你明确要求才会共享（000-43）。你可以[试试各种组合](/explore/shared-namespaces/)。
+    Pod 去掉了哪部分隔离，现在就清楚了。**网络**、**主机名**和**共享内存**（`/dev/shm`）是 Pod 自带的，**卷**和**进程**则要你明确要求才会共享（000-43）。你可以[试试各种组合](/explore/shared-namespaces/)。
 
     [[1]]
 init-containers:

@@ -66,8 +66,8 @@ liveness-should-this-container-be-restarted/explorable1.caption:
   text: 每个爱心代表一次成功的探测。`wiki` 先是卡顿了一下，后来卡死了。
 liveness-should-this-container-be-restarted/explorable1.alt:
   source: l45vdk
-  linted: 601u7t
-  text: 短暂的卡顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，于是容器被杀死，随后恢复服务。阈值为 1 时，卡顿也会导致容器被杀死。
+  linted: dbxdky
+  text: 短暂的卡顿让一次探测失败，下一次成功后计数清零。卡死则让探测连续失败三次，于是容器被杀死，重启后恢复服务。阈值为 1 时，卡顿也会导致容器被杀死。
 liveness-should-this-container-be-restarted/explorable1.results.0.text:
   source: z03pnk
   linted: ipc42k
@@ -119,7 +119,7 @@ how-long-detection-takes/explorable1.results.1.text:
   text: '**没有请求失败**。响应虽然慢，探针都等到了。'
 startup-has-it-finished-starting:
   source: rp3tvg
-  linted: 9mwx4o
+  linted: 091a69
   text: |-
     ## 启动探针：保护启动慢的应用
 
@@ -127,7 +127,7 @@ startup-has-it-finished-starting:
 
     [[1]]
 
-    调大 `failureThreshold`，每次卡死都会拖得更久。`initialDelaySeconds` 能推迟第一次探测，但即使容器很快启动，整段延迟里也没有任何检查。
+    调大 `failureThreshold`，每次卡死都会拖得更久。`initialDelaySeconds` 能推迟第一次探测，但即使容器很快就启动了，也要等这段时间过完才开始检查。
 
     **启动探针**（startup probe）给启动过程单独设一个时限，这两个问题就都没有了（002-56）。容器每次启动，它都反复探测，直到第一次成功，才交给其他探针。
 
@@ -285,7 +285,7 @@ readiness-should-this-pod-get-traffic/explorable1.results.1.text:
   text: '**始终有一半的请求失败**，因为卡死的 Pod 仍被视为就绪。'
 what-probes-cannot-repair:
   source: pqhqqb
-  linted: qlfhdw
+  linted: 4fmdff
   text: |-
     ## 每种探针该检查什么
 
@@ -293,7 +293,7 @@ what-probes-cannot-repair:
 
     [[1]]
 
-    如果查数据库的是存活探针，所有副本都会被白白杀死。如果是就绪探针，所有副本都会从 Service 中摘除，客户端连错误页面都看不到，连接直接被拒绝。除非所有请求都离不开数据库，否则不该这样做，而应保持就绪，只让用到数据库的请求失败。
+    如果查数据库的是存活探针，所有副本都会被白白杀死。如果是就绪探针，所有副本都会从 Service 中摘除，客户端连错误页面都看不到，连接直接被拒绝。只有所有请求都离不开数据库时，这才可以接受。否则副本应当保持就绪，只让用到数据库的请求失败。
 
     三种探针的字段相同，区别在于失败后如何处理（002-49）。所以，每种探针只检查它的处理方式能解决的问题：
 
@@ -346,7 +346,7 @@ what-probes-cannot-repair/explorable1.results.2.text:
   text: '**页面都能正常打开**。探针只检查副本自身。'
 stop-a-broken-release:
   source: m76ytj
-  linted: pwg24y
+  linted: jj1dxw
   text: |-
     ## 生产环境：用探针保障发布
 
@@ -360,7 +360,7 @@ stop-a-broken-release:
 
     新 Pod 始终不就绪，所以两个旧 Pod 继续提供服务。
 
-    想调好启动慢的应用，可以把这些设置放在一起试试：
+    要为启动慢的应用调整探针，可以试试这些设置如何配合：
 
     [[3]]
 stop-a-broken-release/explorable1.title:

@@ -1,7 +1,7 @@
 meta.description:
   source: gt5jli
-  linted: 5uab6r
-  text: Pod 如何通过环境变量或 DNS 找到 Service，CoreDNS 的答案从哪里来，每种 DNS 错误意味着什么，以及旧地址会残留多久。
+  linted: 4xgfx5
+  text: Pod 如何通过环境变量或 DNS 找到 Service，CoreDNS 的解析结果从哪里来，每种 DNS 错误意味着什么，以及旧地址会残留多久。
 (top):
   source: 6z3iay
   linted: yhvfrd
@@ -49,15 +49,15 @@ meta.description:
   text: '**两个客户端仍在访问旧地址**，其中只有一个能恢复。'
 environment-variables:
   source: b2fg6n
-  linted: 3itkne
+  linted: 78qgug
   text: |-
-    ## 环境变量：只在启动时给一次答案
+    ## 环境变量：只在启动时设置一次
 
     先看始终不能恢复的 `mailer`。Kubernetes 提供两种查找 Service 的方式（000-27），`mailer` 用的是较老的那种。kubelet 启动容器时，会为 Pod 所在命名空间中每个有 ClusterIP 的 Service 设置**环境变量**（environment variable）（000-28）。Service 的地址后来变成了 `10.96.0.90`，`mailer` 里却还是这些值：
 
     [[1]]
 
-    kubelet 无法更新运行中进程的环境。所以这些值会一直保留到容器重启，之后才创建的 Service 则没有变量（000-29）。
+    kubelet 无法更新运行中进程的环境。所以这些值会一直保留到容器重启，而晚于容器创建的 Service 没有对应的变量（000-29）。
 
     即使应用根本没打算用这些变量，也可能因为它们出错：如果你的应用以为 `DB_PORT` 是数字，读到的却会是上面那个 URL。容器自己 `env` 下的值优先级更高；在 Pod 的 `spec` 里写上 `enableServiceLinks: false`，就不会再为你的 Service 设置这些变量。
 
@@ -66,15 +66,15 @@ environment-variables:
     [[2]]
 coredns-and-the-corefile:
   source: 58fox8
-  linted: 8ekdsk
+  linted: puf5vz
   text: |-
-    ## CoreDNS：答案始终是最新的
+    ## CoreDNS：解析结果始终是最新的
 
     `web` 就是这样跟上变化的：它每次建立连接前都查询域名。只要去查，`mailer` 也能得到新地址。这里用的工具是 `dig`，它需要完整的域名：
 
     [[1]]
 
-    同事谁也没通知，是谁知道了新地址？集群的**域名服务器**（name server）是 **CoreDNS**，它是 `kube-system` 里一个普通的 Deployment（000-17、003-104）。它监听 API 服务器，在内存里为每个 Service 保存一条**记录**（record），所以 Service 一变，它的答案就跟着变。
+    同事没有通知任何人，新地址是从哪里查到的？集群的**域名服务器**（name server）是 **CoreDNS**，它是 `kube-system` 里一个普通的 Deployment（000-17、003-104）。它监听 API 服务器，在内存里为每个 Service 保存一条**记录**（record），所以 Service 一变，解析结果就跟着变。
 
     没有哪台域名服务器知道所有域名（003-201）。每台只负责一个**区域**（zone），即某个后缀下的域名，集群的区域是 `cluster.local`。其他域名，CoreDNS 都转发给**上游**（upstream）服务器，通常就是节点用的那台。
 
@@ -117,11 +117,11 @@ coredns-and-the-corefile/explorable1.results.1.text:
   text: '**两个域名都能解析**。CoreDNS 应答自己区域内的域名，把另一个转发出去。'
 what-a-pod-asks-for:
   source: yjqvb9
-  linted: bgx7ru
+  linted: yak83z
   text: |-
     ### Pod 向哪台服务器查询？dnsPolicy
 
-    可见，要得到正确的答案，就得问对服务器，而服务器自己的地址没法靠查询得到。客户端中负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取这个地址。kubelet 为每个新 Pod 写这个文件，填入 CoreDNS 的 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
+    可见，要得到正确的结果，就得问对服务器，而服务器自己的地址没法靠查询得到。客户端中负责查询域名的库叫**解析器**（resolver），它从 `/etc/resolv.conf` 读取这个地址。kubelet 为每个新 Pod 写这个文件，填入 CoreDNS 的 Service `kube-dns` 固定的 ClusterIP，通常是 `10.96.0.10`（003-105、003-113）。
 
     | `dnsPolicy` | Pod 向谁查询 |
     | --- | --- |
@@ -130,29 +130,29 @@ what-a-pod-asks-for:
     | `Default` | 节点的域名服务器；这个策略并不是默认值 |
 when-the-address-changes:
   source: bcwrzr
-  linted: 2krlwq
+  linted: prswwt
   text: |-
-    ## 缓存与 TTL：旧答案会保留多久
+    ## 缓存与 TTL：旧的解析结果会保留多久
 
-    还剩下 `api`。它用的是域名，也问对了服务器，却还是失败了。和许多客户端一样，它为了省时间，把答案记了下来。每条记录都有**生存时间**（time to live，TTL），这里是 30 秒，客户端可以缓存这么久。
+    还剩下 `api`。它用的是域名，也问对了服务器，却还是失败了。和许多客户端一样，它为了省时间，把解析结果缓存了起来。每条记录都有**生存时间**（time to live，TTL），这里是 30 秒，客户端可以缓存这么久。
 
     [[1]]
 
-    所以 `api` 最多失败 30 秒。不过，有些运行时和代理不理会 TTL，第一次得到的答案会一直用到重启。
+    所以 `api` 最多失败 30 秒。不过，有些语言运行时和代理不理会 TTL，第一次得到的结果会一直用到重启。
 
-    三个客户端当初得到的答案都没错，区别只在于答案用了多久：一条连接、30 秒，或者容器的整个生命周期。所以要用域名，并让客户端重新查询。还要请同事下次用 `kubectl apply`，这样修改 Service，地址不会变。
+    三个客户端当初得到的地址都没错，区别只在于沿用了多久：一条连接、30 秒，或者容器的整个生命周期。所以要用域名，并让客户端重新查询。还要请同事下次用 `kubectl apply`，用它修改 Service 不会改变地址。
 when-the-address-changes/explorable1.title:
   source: ww3lkk
   linted: l841bz
   text: 服务器知道，客户端却不问
 when-the-address-changes/explorable1.caption:
   source: weuh22
-  linted: 0o46v6
-  text: 每个箭头代表一次查询。改一改客户端保留答案的时间。
+  linted: p9x1rq
+  text: 每个箭头代表一次查询。改一改客户端缓存解析结果的时间。
 when-the-address-changes/explorable1.alt:
   source: t5ert9
-  linted: j25991
-  text: Service 一换地址，CoreDNS 就给出新地址。客户端却一直访问旧地址，直到缓存的答案过期；如果它从不重新查询，就永远访问旧地址。
+  linted: iebify
+  text: Service 一换地址，CoreDNS 就给出新地址。客户端却一直访问旧地址，直到缓存过期；如果它从不重新查询，就永远访问旧地址。
 when-the-address-changes/explorable1.controls.keep.label:
   source: bei2mk
   linted: x5q6xv
@@ -171,8 +171,8 @@ when-the-address-changes/explorable1.controls.keep.options.2.label:
   text: 重启后
 when-the-address-changes/explorable1.pictures.0.rows.0.label:
   source: ec5wyg
-  linted: kphony
-  text: CoreDNS 的答案
+  linted: 71wa44
+  text: CoreDNS 的响应
 when-the-address-changes/explorable1.pictures.0.rows.1.label:
   source: qbdycn
   linted: taoxak
@@ -195,19 +195,19 @@ when-the-address-changes/explorable1.results.0.text:
   text: '**它始终不能恢复**。域名如果只查一次，并不比环境变量强。'
 when-the-address-changes/explorable1.results.1.text:
   source: 3jjzx1
-  linted: 6zemgm
-  text: '**它失败了 <<badSeconds>> 秒**，直到缓存的答案过期。'
+  linted: oyw0fs
+  text: '**它失败了 <<badSeconds>> 秒**，直到缓存过期。'
 reference:
   source: mf1tns
   linted: vfpr4o
   text: '## 参考：记录、搜索域列表与 Corefile'
 the-clusters-zone:
   source: 51lmix
-  linted: b5dels
+  linted: izyagt
   text: |-
     ### DNS 记录：A、无头 Service 与 SRV
 
-    | `.NAMESPACE.svc.cluster.local` 之前的名称 | 记录 | 答案 |
+    | `.NAMESPACE.svc.cluster.local` 之前的名称 | 记录 | 解析结果 |
     | --- | --- | --- |
     | Service | **A** | 它的 ClusterIP，即使没有 Pod 也是如此（003-74） |
     | [无头 Service](./load-balancing.mdx#choose-the-pods-directly) | A | 每个就绪 Pod 的地址（003-107） |
@@ -266,7 +266,7 @@ ndots/explorable1.results.3.text:
   text: '**查询一次**。域名以点结尾，或者至少有 `ndots` 个点时，会先按原样查询。'
 corefile:
   source: r39eej
-  linted: blfqjp
+  linted: 55f8iw
   text: |-
     ### Corefile：转发与缓存
 
@@ -276,7 +276,7 @@ corefile:
 
     `.:53` 开头的块适用于所有域名。`kubernetes` 应答集群的区域，`forward` 指定上游。要把某个区域交给别的服务器，就再加一个块，例如 `example.com:53`，并在里面写它自己的 `forward`。`reload` 会在大约两分钟内让修改生效。
 
-    缓存还能记住否定响应（denial），也就是域名不存在的答案。两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
+    缓存还能记住否定响应（denial），也就是“域名不存在”这一结果。两行 `disable` 让集群的域名不进入 CoreDNS 自己的缓存，所以即使有客户端问早了，新 Service 也能立即解析。
 when-lookups-fail:
   source: cbsymq
   linted: 3suhwn

@@ -45,7 +45,7 @@ meta.description:
   text: '**几乎没有请求失败**，所以在空闲的测试集群里很难发现这个问题。'
 one-deletion-starts-two-independent-sequences:
   source: k46sbz
-  linted: p8txxa
+  linted: a0hvm6
   text: |-
     ## 删除 Pod 会引发竞态
 
@@ -53,7 +53,7 @@ one-deletion-starts-two-independent-sequences:
 
     一方的路径很短：Pod 所在节点上的 kubelet 向应用发送名为 **SIGTERM** 的信号，请它退出（002-29），很多应用一收到就照办了。
 
-    另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。下图中，每张脸代表一个请求。
+    另一方的路径很长：控制器要先更新 **EndpointSlice**，也就是 Service 的 Pod 地址列表，各节点的 kube-proxy 才能改写转发请求的规则。只要 kube-proxy 还没跟上，请求就仍会发往已经退出的应用，自然连日志都不会留下。下图中，每个表情代表一个请求。
 
     [[1]]
 one-deletion-starts-two-independent-sequences/explorable1.title:
@@ -113,7 +113,7 @@ prestop-hook/explorable1.results.1.text:
   text: 没有请求失败
 count-the-lost-requests:
   source: vl8b5b
-  linted: wbnrb9
+  linted: 2c9si4
   text: |-
     ### 数一数发布时丢了多少请求
 
@@ -121,7 +121,7 @@ count-the-lost-requests:
 
     [[1]]
 
-    全程都有两个 Pod 就绪，失败的请求却发到了刚刚退出的旧 Pod 上。我们加上一段留有余量的休眠。只有已经带上它的 Pod 才受保护，所以要先等这次修改发布完：
+    全程都有两个 Pod 就绪，但有些请求发到了刚刚退出的旧 Pod 上，所以失败了。我们加上一段留有余量的休眠。只有已经带上它的 Pod 才受保护，所以要先等这次修改发布完：
 
     [[2]]
 terminating:

@@ -4,8 +4,8 @@
   text: 容器能看到对方的哪些内容
 (top)/explorable1.caption:
   source: bj67bq
-  linted: o8y9cw
-  text: 这里，`updater` 访问 `localhost`、发送信号，还写了一个文件。试着让 `server` 把请求、信号和文件都收到。
+  linted: rz7m8z
+  text: 这里，`updater` 访问 `localhost`、发送信号，还写了一个文件。试着让请求、信号和文件都到达 `server`。
 (top)/explorable1.alt:
   source: 5smppz
   linted: kdjem7
