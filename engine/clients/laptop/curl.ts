@@ -148,7 +148,7 @@ function* fetch(target: WebTarget, options: WebRequestOptions): Steps<FetchOutco
   const host = target.ip ?? (yield* listedAddress(target.host)) ?? target.host;
   if (/^(?:localhost$|127\.)/i.test(host)) return yield* fetchFromLocalhost(target, options);
   const startedAt = yield* now();
-  const answer = yield* sendFromLaptop(host, {
+  const { ip, answer } = yield* sendFromLaptop(host, {
     exchange: exchangeOf(target, options),
     ip: target.ip,
     timeLimitMillis: options.timeLimitMillis,
@@ -158,7 +158,7 @@ function* fetch(target: WebTarget, options: WebRequestOptions): Steps<FetchOutco
   // The simulation knows at once that no response will come, but curl must wait for its timeout.
   if (answer.kind === "dropped" || answer.kind === "silent")
     yield* sleepUntil(startedAt + (options.timeLimitMillis ?? TCP_CONNECT_TIMEOUT_MILLIS));
-  return { kind: "got", ip: host, answer };
+  return { kind: "got", ip, answer };
 }
 
 interface OutsideRequest {
@@ -168,15 +168,21 @@ interface OutsideRequest {
 }
 
 /** A TCP handshake. Returns undefined if the host's name is unknown. */
-export function connectFromLaptop({ host, port }: Dialed, timeLimitMillis: number): Steps<FetchResponse | undefined> {
-  return sendFromLaptop(host, { exchange: { kind: "tcp", port }, timeLimitMillis });
+export function* connectFromLaptop({ host, port }: Dialed, timeLimitMillis: number): Steps<FetchResponse | undefined> {
+  return (yield* sendFromLaptop(host, { exchange: { kind: "tcp", port }, timeLimitMillis })).answer;
 }
 
-function* sendFromLaptop(host: string, request: OutsideRequest): Steps<FetchResponse | undefined> {
+interface Sent {
+  /** The address that the public DNS gave for the host, or else the host. */
+  readonly ip: string;
+  readonly answer: FetchResponse | undefined;
+}
+
+function* sendFromLaptop(host: string, request: OutsideRequest): Steps<Sent> {
   const answer = yield* fetchViaHost(host, request);
-  if (answer !== undefined) return answer;
+  if (answer !== undefined) return { ip: host, answer };
   const ip = isAddress(host) ? host : yield* addressOf(host);
-  return ip === undefined ? undefined : yield* fetchViaHost("network", { ...request, ip });
+  return ip === undefined ? { ip: host, answer } : { ip, answer: yield* fetchViaHost("network", { ...request, ip }) };
 }
 
 /** Resolves a name in the public DNS. */

@@ -26,3 +26,7 @@ test.each([
   expect(stdout).toMatch(new RegExp(`^shop.example.\\s+${ttl}\\s+IN\\s+A\\s+${address}$`, "m"));
   expect(JSON.stringify(trace(world, 0)).includes("has no effect")).toBe(isGap);
 });
+
+test("curl on the laptop shows the address that a published name has", () => {
+  expect(exec(start, "sleep 2; curl -v -m 1 shop.example").stderr).toContain("Trying 10.96.0.80:80...");
+});

@@ -33,7 +33,7 @@ export function openDataDirectory(directory: string, context: TaskContext): { re
   const path = absolutePath(context.workingDirectory, directory) + DATABASE;
   const text = fileAt(context.disk, path)?.text;
   if (text === undefined)
-    return `${directory} has no data. A real etcd would start empty and the cluster would lose every object; this one exits`;
+    return `${directory} has no data in etcd's container, which sees only its volumes. A real etcd would start empty and the cluster would lose every object; this one exits`;
   if (text.startsWith(MARKER_PREFIX))
     return text !== markerFile(context.etcdRestoredAt ?? 0).text
       ? `${directory} has the data from before a restore, which is not kept; restore a snapshot`

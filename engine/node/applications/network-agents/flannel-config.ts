@@ -13,6 +13,9 @@ export const SUBNET_MANAGER_ERROR = "E main.go:226] Failed to create SubnetManag
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** Go ignores a key that the configuration lacks, such as a misplaced one of the backend. */
+const OTHER_TOP_KEYS = /^(?:enableipv[46]|ipv6network|(?:ipv6)?subnet(?:min|max|len))$/;
+
 /** Go matches JSON keys in any letter case. */
 function fieldsOf(value: unknown): Fields {
   return Object.fromEntries(Object.entries(value ?? {}).map(([key, field]) => [key.toLowerCase(), field]));
@@ -28,7 +31,8 @@ export function parseFlannelConfig(text: string): FlannelConfig | string {
   if (cidr === undefined)
     return `${SUBNET_MANAGER_ERROR} error parsing subnet config: invalid CIDR address: ${String(network)}`;
   const [unsupportedKey] = [
-    ...Object.keys({ ...rest, ...backendRest }),
+    ...Object.keys(rest).filter((key) => OTHER_TOP_KEYS.test(key)),
+    ...Object.keys(backendRest),
     ...(enablenftables === false ? [] : ["EnableNFTables"]),
   ];
   if (unsupportedKey !== undefined) return `flanneld: not simulated: ${unsupportedKey} in net-conf.json`;

@@ -33,8 +33,7 @@ wrong:
       flannel-config.yaml: |
         -    { "Network": "10.244.0.0/16", "Backend": { "Type": "vxlan", "DirectRouting": true } }
         +    { "Network": "10.244.0.0/16", "Backend": { "Type": "vxlan" }, "DirectRouting": true }
-    fails: reach
-    message: reach/agent
+    fails: direct
   missing-comma:
     edits:
       flannel-config.yaml: |

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 3009
 answer: files
 simulatedOnly: own-nodes
