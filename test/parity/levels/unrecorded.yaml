@@ -17,7 +17,3 @@
     - termination/silent-hook
     - termination/slow-proxy
     - termination/zero-downtime
-- reason: Their plays are written, but have not been recorded yet.
-  levels:
-    - components/one-battery
-    - ip-classes/call-every-host
