@@ -211,8 +211,8 @@ network-partitions/explorable1.results.1.text:
   linted: c8vwfh
   text: '**写入超时，却已经提交**。其他成员都存下了它，丢的只是回复。'
 when-quorum-is-lost:
-  source: hbf6ph
-  linted: 5i15mu
+  source: f0hd4d
+  linted: jucpnn
   text: |-
     ## 线性一致读：失去多数派之后
 
@@ -220,7 +220,7 @@ when-quorum-is-lost:
 
     [[1]]
 
-    这个成员无法排除一种可能：自己处在[网络断开后成员较少的一侧](#members-and-quorum)，保存的库存数已经过时。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
+    这个成员无法排除一种可能：自己处在[网络断开后成员较少的一侧](./etcd.mdx#members-and-quorum)，保存的库存数已经过时。etcd 承诺强一致性，所以默认使用**线性一致读**（linearizable read），它一定能读到此前完成的所有写入（000-20）。为此，etcd 要先向多数派核实。**串行读**（serializable read）省去这一步，所以可能读到旧数据。用哪一种，由 `etcdctl get` 的 `--consistency` 参数决定。
 
     失去多数派期间，[运行中的 Pod 照常提供服务](./components.mdx#what-keeps-working)，数据也没有丢。重新启动那两个成员，etcd 就会自行恢复：
 

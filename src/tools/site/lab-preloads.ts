@@ -3,8 +3,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Lab, labs } from "@workbook/labs";
+import { ROOT } from "../../lab-files/chapters.ts";
 import { cardNameOf, isAidedLevel } from "../../runtime/protocol/card.ts";
 import { COMMON_TEXT } from "../../ui/loading/common-text.ts";
+import { readPages } from "../site-data/book.ts";
 import type { FetchedFile, FetchedFiles } from "../site-data/fetched-files.ts";
 import type { ClientFiles } from "./docusaurus-steps.ts";
 
@@ -26,15 +28,17 @@ export function addLabPreloads(outDir: string, root: string, client: ClientFiles
     ...(typeof lab.picture === "object" ? codeOf(`/${lab.picture.view}/drawing.tsx`) : []),
   ];
   const inChapters = labs.filter(({ stage }) => stage === undefined);
-  for (const [page, placed] of Map.groupBy(inChapters, (lab) => cardOf("bench", lab)[0]?.page)) {
-    if (page === undefined) continue;
+  const labsByPage = Map.groupBy(inChapters, (lab) => cardOf("bench", lab)[0]?.page);
+  for (const page of readPages(ROOT)) {
+    const placed = labsByPage.get(page.id);
+    if (placed === undefined) continue;
     const data = [...placed.flatMap((lab) => cardOf("lab", lab)), ...dataOf(COMMON_TEXT)].map(({ path }) => path);
     const groups = Array.from(Map.groupBy(placed, isAidedLevel), ([isAided, alike]): Group => [
       Object.fromEntries(alike.map((lab) => [lab.id, ownFilesOf(lab)])),
       [...new Set([...data, ...(isAided ? LEVEL_SCREENS : LAB_SCREENS).flatMap(codeOf)])],
     ]);
     const script = `(${preload.toString()})(...${JSON.stringify([root, groups])})`.replaceAll(/\s+/g, " ");
-    const file = join(outDir, page, "index.html");
+    const file = join(outDir, page.path, "index.html");
     writeFileSync(file, readFileSync(file, "utf8").replace("</title>", `</title><script>${script}</script>`));
   }
 }
