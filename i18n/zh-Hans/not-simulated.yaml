@@ -595,9 +595,9 @@
   linted: df3juz
   text: TLS 中的加密和签名
 49.instead:
-  source: 0k704k
-  linted: uogrfl
-  text: 握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与 API 服务器、etcd、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
+  source: vnb5hd
+  linted: cxacfc
+  text: 握手结果取决于版本、密码套件、名称、签发者和有效期。`curl -v` 和 `openssl s_client` 能显示与控制平面、kubelet 和 Ingress 控制器的握手，但不含字节数和会话密钥。`s_client` 不发送输入的内容，两个工具都不能指定密码套件。验证证书时不会追溯中间 CA。
 50.area:
   source: 983sa2
   linted: mzfj76
@@ -619,9 +619,9 @@
   linted: zjafea
   text: 静态加密的真实加密算法和 `kms` 提供程序
 51.instead:
-  source: 5ydfnv
-  linted: n9l947
-  text: 加密后的值带有真实的前缀，也需要对应的密钥才能读取，但前缀之后的字节不是 AES 或 secretbox 的密文。使用 `kms` 时，API 服务器会退出并说明原因。如果 API 服务器启动时缺少某个 Secret 的密钥，`/readyz` 会失败，但它的 Pod 仍然就绪，除非你给它加上就绪探针。
+  source: uxra46
+  linted: 2kmiz2
+  text: 加密后的值带有真实的前缀，也需要对应的密钥才能读取，但前缀之后的字节不是 AES 或 secretbox 的密文。使用 `kms` 时，API 服务器会退出并说明原因。
 52.area:
   source: 983sa2
   linted: mzfj76
@@ -799,9 +799,9 @@
   linted: shae81
   text: 监听地址对部分客户端的影响
 66.instead:
-  source: ml878a
-  linted: 9np07z
-  text: '`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及带有 `host: 127.0.0.1` 的探针遵循 `--bind-address` 和 etcd 的监听 URL。其他探针、笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。'
+  source: y02jyf
+  linted: xxejrp
+  text: '`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及探针遵循 `--bind-address` 和 etcd 的监听 URL。笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。对于给 API 服务器添加的地址（例如虚拟 IP），组件只在启动时检测一次，`ssh` 则不认识这类地址。'
 67.area:
   source: 983sa2
   linted: mzfj76
