@@ -14,7 +14,7 @@ export const SUBNET_MANAGER_ERROR = "E main.go:226] Failed to create SubnetManag
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Go ignores a key that the configuration lacks, such as a misplaced one of the backend. */
-const OTHER_TOP_KEYS = /^(?:enableipv[46]|ipv6network|(?:ipv6)?subnet(?:min|max|len))$/;
+const OTHER_TOP_KEYS = /^(?:EnableIPv[46]|IPv6Network|(?:IPv6)?Subnet(?:Min|Max|Len))$/i;
 
 /** Go matches JSON keys in any letter case. */
 function fieldsOf(value: unknown): Fields {
